@@ -59,6 +59,10 @@
     <fmpp.version>0.9.16</fmpp.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jts.version>1.20.0</jts.version>
+    <geographiclib.version>2.1</geographiclib.version>
+    <proj4j.version>1.4.1</proj4j.version>
+    <!-- EPSG 9.9.1, the nearest to the dataset of MySQL 8.4. EpsgTables reads this release's format. -->
+    <sis-epsg.version>1.4</sis-epsg.version>
     <flyway.version>11.14.1</flyway.version>
     <!-- Liquibase 5 is not open source. -->
     <liquibase.version>4.33.0</liquibase.version>
@@ -173,6 +177,13 @@
       <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-client.version}</version></dependency>
       <dependency><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId><version>${jts.version}</version></dependency>
+      <dependency><groupId>net.sf.geographiclib</groupId><artifactId>GeographicLib-Java</artifactId><version>${geographiclib.version}</version></dependency>
+      <dependency><groupId>org.locationtech.proj4j</groupId><artifactId>proj4j</artifactId><version>${proj4j.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.sis.non-free</groupId><artifactId>sis-epsg</artifactId><version>${sis-epsg.version}</version>
+        <!-- Only the data is used. -->
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><version>${flyway.version}</version></dependency>
       <dependency><groupId>org.liquibase</groupId><artifactId>liquibase-core</artifactId><version>${liquibase.version}</version></dependency>
       <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate.version}</version></dependency>

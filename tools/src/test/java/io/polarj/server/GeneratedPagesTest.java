@@ -90,7 +90,7 @@ class GeneratedPagesTest {
             .map(GeneratedPagesTest::paragraph)
             .collect(joining("\n"));
 
-    assertThat(BuiltInFunctions.scalar()).contains("IF", "ST_X").doesNotContain("ST_AREA", "DIV");
+    assertThat(BuiltInFunctions.scalar()).contains("IF", "ST_X").doesNotContain("DIV");
     check(
         "docs/reference/FUNCTIONS.md",
         String.join(

@@ -578,14 +578,6 @@ public enum SqlError implements ErrorCode {
       1687, "42000", "A SPATIAL index may only contain a geometrical type column"),
   GIS_INVALID_DATA(3037, "22023", "Invalid GIS data provided to function %s."),
   UNEXPECTED_GEOMETRY_TYPE(3516, "22S01", "%s value is a geometry of unexpected type %s in %s."),
-  LONGITUDE_OUT_OF_RANGE(
-      3616,
-      "22S02",
-      "Longitude %f is out of range in function %s. It must be within (-180.000000, 180.000000]."),
-  LATITUDE_OUT_OF_RANGE(
-      3617,
-      "22S03",
-      "Latitude %f is out of range in function %s. It must be within [-90.000000, 90.000000]."),
   WRONG_SRID_FOR_COLUMN(
       3643,
       "HY000",

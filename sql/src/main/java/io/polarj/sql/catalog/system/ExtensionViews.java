@@ -53,6 +53,7 @@ record ExtensionViews(Catalog catalog) {
         .map(column ->
             row(table)
                 .and("COLUMN_NAME", column.name())
+                .and("SRS_NAME", SpatialViews.systemName(GeometryType.srid(column.type())))
                 .and("SRS_ID", GeometryType.srid(column.type()))
                 .and("GEOMETRY_TYPE_NAME", TypeText.name(column.type())));
   }

@@ -45,6 +45,7 @@ public final class InformationSchema {
     VariableViews.tables(catalog, sqlStatus).forEach(this::add);
     new RoleViews(catalog).tables().forEach(this::add);
     new ExtensionViews(catalog).tables().forEach(this::add);
+    SpatialViews.tables().forEach(this::add);
     new ViewUsage(views, new CatalogTables(catalog)).tables().forEach(this::add);
     new InnodbViews(engine).tables().forEach(this::add);
     new AdviceViews(engine).tables().forEach(this::add);

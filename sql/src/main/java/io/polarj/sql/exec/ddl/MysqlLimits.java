@@ -21,7 +21,7 @@ import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.binlog.MysqlNames;
 import io.polarj.sql.value.geometry.GeometryType;
-import io.polarj.sql.value.geometry.ReferenceSystems;
+import io.polarj.sql.value.geometry.srs.ReferenceSystems;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.Arrays;

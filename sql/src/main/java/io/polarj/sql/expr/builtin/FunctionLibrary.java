@@ -4,6 +4,7 @@ import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.expr.spatial.SpatialFunctions;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 
@@ -19,7 +20,7 @@ public final class FunctionLibrary {
     MiscellaneousFunctions.register();
     NetworkFunctions.register();
     GtidFunctions.register();
-    GeometryFunctions.register();
+    SpatialFunctions.register();
     registerMatch();
     EncryptionFunctions.register();
   }

@@ -5,9 +5,20 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Locale;
+import java.util.List;
+import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.GeometryCollection;
+import org.locationtech.jts.geom.GeometryFactory;
+import org.locationtech.jts.geom.GeometryFilter;
+import org.locationtech.jts.geom.LineString;
+import org.locationtech.jts.geom.MultiLineString;
+import org.locationtech.jts.geom.MultiPoint;
+import org.locationtech.jts.geom.MultiPolygon;
+import org.locationtech.jts.geom.Point;
+import org.locationtech.jts.geom.Polygon;
 import org.locationtech.jts.io.ByteOrderValues;
 import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKBReader;
@@ -18,6 +29,11 @@ import org.locationtech.jts.io.WKBWriter;
  * function} are for error messages.
  */
 public final class Geometries {
+  public static final GeometryFactory FACTORY = new GeometryFactory();
+
+  /** The size of a point's value. */
+  public static final int POINT_BYTES = 25;
+
   private static final int SRID_BYTES = Integer.BYTES;
 
   private Geometries() {}
@@ -45,20 +61,42 @@ public final class Geometries {
   }
 
   public static Geometry decode(byte[] value, String function) {
-    Geometry geometry =
-        fromWkb(
-            Arrays.copyOfRange(value, Math.min(SRID_BYTES, value.length), value.length), function);
+    Geometry geometry = decodePoint(value);
+    if (geometry == null) {
+      int start = Math.min(SRID_BYTES, value.length);
+      geometry = fromWkb(Arrays.copyOfRange(value, start, value.length), function);
+    }
     geometry.setSRID(srid(value));
     return geometry;
   }
 
-  public static byte[] encode(Geometry geometry) {
+  /** The fast path for a well-formed little-endian point. Returns null for any other value. */
+  private static Geometry decodePoint(byte[] value) {
+    ByteBuffer in = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN);
+    if (value.length != POINT_BYTES || in.position(SRID_BYTES).get() != 1 || in.getInt() != 1) {
+      return null;
+    }
+    double x = in.getDouble();
+    double y = in.getDouble();
+    return Double.isFinite(x) && Double.isFinite(y) ? point(x, y) : null;
+  }
+
+  public static byte[] encode(Geometry geometry, int srid) {
     byte[] wkb = toWkb(geometry);
     return ByteBuffer.allocate(SRID_BYTES + wkb.length)
         .order(ByteOrder.LITTLE_ENDIAN)
-        .putInt(geometry.getSRID())
+        .putInt(srid)
         .put(wkb)
         .array();
+  }
+
+  /** Fails if the geometry is not well-formed, for example because a coordinate is infinite. */
+  public static byte[] encodeChecked(Geometry geometry, int srid, String function) {
+    byte[] value = encode(geometry, srid);
+    if (!isValid(value, GeometryType.GEOMETRY)) {
+      throw SqlError.GIS_INVALID_DATA.with(function);
+    }
+    return value;
   }
 
   public static Geometry fromWkb(byte[] wkb, String function) {
@@ -66,7 +104,7 @@ public final class Geometries {
       throw SqlError.GIS_INVALID_DATA.with(function);
     }
     try {
-      return new WKBReader().read(wkb);
+      return new WKBReader(FACTORY).read(wkb);
     } catch (ParseException e) {
       throw invalid(function, e);
     }
@@ -77,10 +115,58 @@ public final class Geometries {
   }
 
   public static GeometryType type(Geometry geometry) {
-    return GeometryType.named(geometry.getGeometryType().toUpperCase(Locale.ROOT));
+    return switch (geometry) {
+      case Point _ -> GeometryType.POINT;
+      case LineString _ -> GeometryType.LINESTRING;
+      case Polygon _ -> GeometryType.POLYGON;
+      case MultiPoint _ -> GeometryType.MULTIPOINT;
+      case MultiLineString _ -> GeometryType.MULTILINESTRING;
+      case MultiPolygon _ -> GeometryType.MULTIPOLYGON;
+      default -> GeometryType.GEOMCOLLECTION;
+    };
   }
 
-  static SqlException invalid(String function, Exception cause) {
+  public static Point point(double x, double y) {
+    return FACTORY.createPoint(new Coordinate(x, y));
+  }
+
+  /** The points, lines and polygons of a geometry, without the collections around them. */
+  public static List<Geometry> parts(Geometry geometry) {
+    List<Geometry> parts = new ArrayList<>(geometry.getNumGeometries());
+    geometry.apply(
+        (GeometryFilter)
+            member -> {
+              if (!(member instanceof GeometryCollection) && !member.isEmpty()) {
+                parts.add(member);
+              }
+            });
+    return parts;
+  }
+
+  /** The vertices of a point or a line, or those of each ring of a polygon, the shell first. */
+  public static List<Coordinate[]> paths(Geometry part) {
+    List<Coordinate[]> paths = new ArrayList<>();
+    if (part instanceof Polygon polygon) {
+      paths.add(polygon.getExteriorRing().getCoordinates());
+      for (int i = 0; i < polygon.getNumInteriorRing(); i++) {
+        paths.add(polygon.getInteriorRingN(i).getCoordinates());
+      }
+    } else {
+      paths.add(part.getCoordinates());
+    }
+    return paths;
+  }
+
+  /** Exchanges x and y in place. */
+  public static void swapAxes(Geometry geometry) {
+    geometry.apply((Coordinate point) -> {
+      double x = point.x;
+      point.x = point.y;
+      point.y = x;
+    });
+  }
+
+  public static SqlException invalid(String function, Exception cause) {
     return new SqlException(
         SqlError.GIS_INVALID_DATA, SqlError.GIS_INVALID_DATA.with(function).getMessage(), cause);
   }

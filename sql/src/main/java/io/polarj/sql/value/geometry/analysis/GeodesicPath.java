@@ -1,0 +1,100 @@
+package io.polarj.sql.value.geometry.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import net.sf.geographiclib.Geodesic;
+import org.jspecify.annotations.NullMarked;
+import org.locationtech.jts.geom.Coordinate;
+
+/**
+ * A point, line or ring on the ellipsoid. A ring encloses the smaller of its two sides, whatever
+ * its direction. Repeated vertices are left out, and a point is one arc without length.
+ */
+@NullMarked
+final class GeodesicPath {
+  enum Role {
+    POINT,
+    LINE,
+    SHELL,
+    HOLE
+  }
+
+  private final Role role;
+  private final int part;
+  private final List<Arc> arcs = new ArrayList<>();
+  private boolean enclosesLeft;
+  private boolean enclosesNorthPole;
+  private boolean enclosesSouthPole;
+  private double area;
+
+  /** The vertices are in degrees. The rings of a polygon have the same {@code part}. */
+  GeodesicPath(Role role, int part, List<Coordinate> vertices, Geodesic ellipsoid, Budget budget) {
+    this.role = role;
+    this.part = part;
+    for (int i = 1; i < vertices.size(); i++) {
+      budget.step();
+      if (!vertices.get(i - 1).equals2D(vertices.get(i))) {
+        arcs.add(new Arc(ellipsoid, vertices.get(i - 1), vertices.get(i)));
+      }
+    }
+    if (arcs.isEmpty()) {
+      arcs.add(new Arc(ellipsoid, vertices.getFirst(), vertices.getFirst()));
+    }
+    if (isRing()) {
+      findEnclosedSide(ellipsoid.EllipsoidArea() / 2, budget);
+    }
+  }
+
+  private void findEnclosedSide(double hemisphere, Budget budget) {
+    budget.steps(arcs.size());
+    double below = arcs.stream().mapToDouble(Arc::areaToEquator).sum();
+    long turns = Math.round(arcs.stream().mapToDouble(Arc::eastward).sum() / 360);
+    if (turns % 2 == 0) {
+      // Both poles are on one side, and the other side has the area of the sum.
+      enclosesNorthPole = Math.abs(below) > hemisphere;
+      enclosesSouthPole = enclosesNorthPole;
+      enclosesLeft = (below < 0) != enclosesNorthPole;
+      area = Math.min(Math.abs(below), 2 * hemisphere - Math.abs(below));
+    } else {
+      enclosesNorthPole = below == 0 ? turns > 0 : below * turns > 0;
+      enclosesSouthPole = !enclosesNorthPole;
+      enclosesLeft = (turns > 0) == enclosesNorthPole;
+      area = hemisphere - Math.abs(below);
+    }
+  }
+
+  Role role() {
+    return role;
+  }
+
+  int part() {
+    return part;
+  }
+
+  List<Arc> arcs() {
+    return arcs;
+  }
+
+  boolean isRing() {
+    return role == Role.SHELL || role == Role.HOLE;
+  }
+
+  /** Whether a ring runs counter-clockwise. */
+  boolean enclosesLeft() {
+    return enclosesLeft;
+  }
+
+  /** Whether the polygon lies to the left of its ring. */
+  boolean hasInteriorOnLeft() {
+    return enclosesLeft == (role == Role.SHELL);
+  }
+
+  boolean enclosesPole(int latitude) {
+    return latitude > 0 ? enclosesNorthPole : enclosesSouthPole;
+  }
+
+  /** The area that a ring encloses, in square metres. */
+  double area() {
+    return area;
+  }
+}

@@ -1,0 +1,91 @@
+package io.polarj.sql.value.geometry.analysis;
+
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.NullMarked;
+import org.locationtech.jts.geom.Envelope;
+
+/**
+ * A minimum bounding rectangle, which can be a line or a point.
+ *
+ * <p>A geographic one is in degrees. Its western bound is within [-180, 180], and its eastern bound
+ * exceeds 180 if it crosses the antimeridian.
+ */
+@NullMarked
+public record Mbr(Range x, Range y, boolean geographic) {
+  /** A closed interval. The interior of a single value is that value. */
+  public record Range(double min, double max) {
+    static final Range ALL_LONGITUDES = new Range(-180, 180);
+
+    boolean isValue() {
+      return min == max;
+    }
+
+    boolean intersects(Range other) {
+      return min <= other.max && other.min <= max;
+    }
+
+    boolean covers(Range other) {
+      return min <= other.min && other.max <= max;
+    }
+
+    boolean interiorsIntersect(Range other) {
+      return (isValue() && equals(other)) || (min < other.max && other.min < max);
+    }
+
+    Range turned() {
+      return new Range(min + 360, max + 360);
+    }
+  }
+
+  static Mbr of(Envelope envelope) {
+    return new Mbr(
+        new Range(envelope.getMinX(), envelope.getMaxX()),
+        new Range(envelope.getMinY(), envelope.getMaxY()),
+        false);
+  }
+
+  public boolean intersects(Mbr other) {
+    return onBothAxes(other, Range::intersects);
+  }
+
+  public boolean covers(Mbr other) {
+    return y.covers(other.y)
+        && ((geographic && x.equals(Range.ALL_LONGITUDES)) || onX(other, Range::covers));
+  }
+
+  public boolean contains(Mbr other) {
+    return covers(other) && interiorsIntersect(other);
+  }
+
+  public boolean coincides(Mbr other) {
+    return covers(other) && other.covers(this);
+  }
+
+  public boolean touches(Mbr other) {
+    return intersects(other) && !interiorsIntersect(other);
+  }
+
+  public boolean overlaps(Mbr other) {
+    return dimension() == other.dimension()
+        && interiorsIntersect(other)
+        && !covers(other)
+        && !other.covers(this);
+  }
+
+  private int dimension() {
+    return (x.isValue() ? 0 : 1) + (y.isValue() ? 0 : 1);
+  }
+
+  private boolean interiorsIntersect(Mbr other) {
+    return onBothAxes(other, Range::interiorsIntersect);
+  }
+
+  private boolean onBothAxes(Mbr other, BiPredicate<Range, Range> test) {
+    return test.test(y, other.y) && onX(other, test);
+  }
+
+  private boolean onX(Mbr other, BiPredicate<Range, Range> test) {
+    return test.test(x, other.x)
+        || (geographic && (test.test(x.turned(), other.x) || test.test(x, other.x.turned())));
+  }
+}

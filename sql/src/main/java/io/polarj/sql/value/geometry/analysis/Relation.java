@@ -1,0 +1,56 @@
+package io.polarj.sql.value.geometry.analysis;
+
+import org.jspecify.annotations.NullMarked;
+import org.locationtech.jts.geom.IntersectionMatrix;
+import org.locationtech.jts.operation.relateng.RelatePredicate;
+import org.locationtech.jts.operation.relateng.TopologyPredicate;
+
+/** The topological relations of the OpenGIS standard. Disjoint is the negation of INTERSECTS. */
+@NullMarked
+public enum Relation {
+  INTERSECTS,
+  CONTAINS,
+  WITHIN,
+  EQUALS,
+  TOUCHES,
+  CROSSES,
+  OVERLAPS;
+
+  /** Whether the standard defines the relation for these dimensions. If not, MySQL returns NULL. */
+  public boolean isDefined(int first, int second) {
+    return switch (this) {
+      case INTERSECTS, CONTAINS, WITHIN, EQUALS -> true;
+      case TOUCHES -> first > 0 || second > 0;
+      case CROSSES -> first < 2 && second > 0;
+      case OVERLAPS -> first == second;
+    };
+  }
+
+  Relation converse() {
+    return this == CONTAINS ? WITHIN : this == WITHIN ? CONTAINS : this;
+  }
+
+  TopologyPredicate predicate() {
+    return switch (this) {
+      case INTERSECTS -> RelatePredicate.intersects();
+      case CONTAINS -> RelatePredicate.contains();
+      case WITHIN -> RelatePredicate.within();
+      case EQUALS -> RelatePredicate.equalsTopo();
+      case TOUCHES -> RelatePredicate.touches();
+      case CROSSES -> RelatePredicate.crosses();
+      case OVERLAPS -> RelatePredicate.overlaps();
+    };
+  }
+
+  boolean holds(IntersectionMatrix matrix, int first, int second) {
+    return switch (this) {
+      case INTERSECTS -> matrix.isIntersects();
+      case CONTAINS -> matrix.isContains();
+      case WITHIN -> matrix.isWithin();
+      case EQUALS -> matrix.isEquals(first, second);
+      case TOUCHES -> matrix.isTouches(first, second);
+      case CROSSES -> matrix.isCrosses(first, second);
+      case OVERLAPS -> matrix.isOverlaps(first, second);
+    };
+  }
+}

@@ -1,0 +1,2 @@
+/** Spatial reference systems and units of length, from the EPSG dataset. */
+package io.polarj.sql.value.geometry.srs;
