@@ -72,11 +72,22 @@ public final class Binder {
     BoundStatement bound = bind(statement, bind);
     WritePrivileges.check(bound, session.privileges());
     return new Description(
-        bound instanceof BoundQuery query ? query.columns() : List.of(),
+        statement instanceof Statement.Query query && query.targets().isEmpty()
+            ? ((BoundQuery) bound).columns()
+            : List.of(),
         IntStream.range(0, parameterCount)
             .mapToObj(bind.validator.parameters()::contextOf)
             .toList(),
         bound.cacheable());
+  }
+
+  /** Whether the statement is or contains a query or DML, which this class can bind. */
+  public static boolean binds(Statement statement) {
+    return switch (statement) {
+      case Statement.Query _, Statement.Dml _, Statement.Explain _ -> true;
+      case Statement.CreateTable create -> create.rows() != null;
+      default -> false;
+    };
   }
 
   private static BoundStatement bind(Statement statement, BindSession bind) {
@@ -88,6 +99,8 @@ public final class Binder {
         yield explained;
       }
       case Statement.Query query -> query(query, bind, queries);
+      case Statement.CreateTable create when create.rows() != null ->
+          query(new Statement.Query(create.rows().query(), List.of()), bind, queries);
       case Statement.Dml dml ->
           switch (dml.node()) {
             case MySqlInsert insert -> new DmlBinder(bind, queries).insert(insert);

@@ -177,7 +177,10 @@ final class QueryBinder {
     }
     if (value instanceof SqlDynamicParam parameter) {
       bind.validator.parameters().counts(parameter);
-      return bind.parameter(parameter.getIndex());
+      RexNode count = bind.parameter(parameter.getIndex());
+      return MySqlTypes.isUnsigned64(MySqlTypes.columnType(count.getType()))
+          ? bind.rex.coerce(count, MySqlTypes.decimal(20, 0))
+          : count;
     }
     Object number = Expressions.constant((SqlLiteral) value);
     return bind.rex.constant(number instanceof Long ? number : (Object) Long.MAX_VALUE);

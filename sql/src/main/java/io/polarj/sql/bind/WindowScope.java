@@ -12,6 +12,7 @@ import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.parse.ast.WindowCall;
 import io.polarj.sql.parse.ast.WindowFrame;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ParameterType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexLocalRef;
@@ -89,11 +91,19 @@ final class WindowScope implements ExpressionBinder.Hook {
     if (!call.offsets.stream().allMatch(Volatility::isConstant)) {
       throw SqlError.WINDOW_BOUND_NOT_CONSTANT.with(window.label());
     }
-    if (call.offsets.stream().anyMatch(RexLiteral::isNullLiteral)) {
+    if (call.offsets.stream().anyMatch(this::isNull)) {
       throw SqlError.WINDOW_FRAME_ILLEGAL.with(window.label());
     }
     pending.add(call);
     return new RexLocalRef(pending.size() - 1, type);
+  }
+
+  private boolean isNull(RexNode offset) {
+    ParameterType bound =
+        offset instanceof RexDynamicParam parameter
+            ? bind.validator.parameter(parameter.getIndex())
+            : null;
+    return bound == null ? RexLiteral.isNullLiteral(offset) : bound.isNull();
   }
 
   private List<RexNode> arguments(WindowCall window, RelDataType type) {

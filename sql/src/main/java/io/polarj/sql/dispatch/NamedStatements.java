@@ -23,11 +23,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The statements that a session has created with PREPARE. */
 final class NamedStatements implements SessionState.Part {
   private final StatementExecutor executor;
+  private final StatementPreparer preparer;
   private final Session session;
   private final Allocation names;
   private final Map<String, DeferredPlan> statements = new ConcurrentHashMap<>();
 
-  NamedStatements(StatementExecutor executor, Session session) {
+  NamedStatements(StatementExecutor executor, StatementPreparer preparer, Session session) {
+    this.preparer = preparer;
     this.executor = executor;
     this.session = session;
     this.names = session.memory().allocate();
@@ -42,7 +44,7 @@ final class NamedStatements implements SessionState.Part {
       }
       case NamedCommand.Execute execute ->
           execute(
-              require(execute.name(), "EXECUTE").get(session, this::plan),
+              require(execute.name(), "EXECUTE").get(session, preparer::prepare),
               execute.variables(),
               sink);
       case NamedCommand.Deallocate deallocate -> {
@@ -59,7 +61,7 @@ final class NamedStatements implements SessionState.Part {
     session.statement().text(prepared.sql());
     executor.engine().requireNumericCounts(prepared, values);
     if (prepared.statement() instanceof ProgramCommand.Call call
-        && call.parameterCount() == values.length) {
+        && prepared.parameterCount() == values.length) {
       session
           .database()
           .runIn(
@@ -87,7 +89,7 @@ final class NamedStatements implements SessionState.Part {
         text instanceof byte[] bytes
             ? TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT)).decode(bytes)
             : Objects.toString(text, "NULL");
-    PreparedPlan prepared = plan(sql);
+    PreparedPlan prepared = preparer.prepare(sql);
     if (prepared.statement() instanceof NamedCommand) {
       throw SqlError.UNSUPPORTED_PS.with();
     }
@@ -115,10 +117,6 @@ final class NamedStatements implements SessionState.Part {
 
   private long nameBytes(String name) {
     return session.stateBytes(HeapSize.of(name));
-  }
-
-  private PreparedPlan plan(String sql) {
-    return executor.engine().prepare(session, sql);
   }
 
   private void remove(String name) {

@@ -54,6 +54,7 @@ import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.session.spill.RowQueue;
 import io.polarj.sql.session.transfer.SessionState;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +73,7 @@ public final class StatementExecutor {
   private final FileSource clientFiles;
   private final StrandedWriter stranded;
   private final SessionStatements sessionStatements;
+  private final StatementPreparer preparer;
   private final NamedStatements named;
   private final ProgramRuntime programs;
   private final ViewStatements views;
@@ -95,7 +97,8 @@ public final class StatementExecutor {
     this.stranded = new StrandedWriter(engine.server()::primaryChangedSince, session);
     this.sessionStatements = new SessionStatements(engine, session);
     this.views = new ViewStatements(engine, session);
-    this.named = new NamedStatements(this, session);
+    this.preparer = new StatementPreparer(engine, session);
+    this.named = new NamedStatements(this, preparer, session);
     this.programs = new ProgramRuntime(engine, session, new Host());
     session.programs(programs);
   }
@@ -162,7 +165,7 @@ public final class StatementExecutor {
     around(
         sql,
         kind == StatementKind.SHOW || kind == StatementKind.GET,
-        () -> prepared[0] = engine.prepare(session, sql));
+        () -> prepared[0] = preparer.prepare(sql));
     return prepared[0];
   }
 
@@ -178,15 +181,19 @@ public final class StatementExecutor {
 
   private void runPlanned(String sql, StatementKind kind, ResultSink sink) {
     session.audit().runsQuery(sql);
+    boolean inserts = kind == StatementKind.INSERT || kind == StatementKind.REPLACE;
+    runOnAnyTable(inserts, result -> engine.execute(session, sql, result), sink);
+  }
+
+  /** Runs a query or DML statement, whose target may be a system table. */
+  private void runOnAnyTable(boolean inserts, Consumer<ResultSink> statement, ResultSink sink) {
     try {
-      engine.execute(session, sql, sink);
+      statement.accept(sink);
     } catch (SqlException e) {
       if (!(e.getCause() instanceof VirtualTableWrite write)) {
         throw e;
       }
-      boolean inserts = kind == StatementKind.INSERT || kind == StatementKind.REPLACE;
-      new SystemTableWrites(engine, session)
-          .change(write.table(), inserts, e, result -> engine.execute(session, sql, result), sink);
+      new SystemTableWrites(engine, session).change(write.table(), inserts, e, statement, sink);
     }
   }
 
@@ -217,7 +224,10 @@ public final class StatementExecutor {
     Statement statement = prepared.statement();
     if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
       session.audit().runs(statement, prepared.outline(), parameters, prepared.schema());
-      engine.execute(session, prepared, parameters, sink);
+      runOnAnyTable(
+          StatementPreparer.inserts(statement),
+          result -> engine.execute(session, prepared, parameters, result),
+          sink);
     } else if (statement instanceof SessionCommand.Use) {
       run(prepared.sql(), statement, prepared.outline(), parameters, sink);
     } else {
@@ -252,12 +262,13 @@ public final class StatementExecutor {
       String sql, Statement statement, Outline outline, Object[] parameters, ResultSink sink) {
     switch (statement) {
       case AccountCommand command -> new AccountStatements(engine, session).run(command, sink);
-      case BinlogCommand command -> new BinlogStatements(engine, session).run(command, sink);
+      case BinlogCommand command ->
+          new BinlogStatements(engine, session, parameters).run(command, sink);
       case SessionCommand.ResetList list -> {
         list.resets().forEach(reset -> run(sql, reset, outline, parameters, new RowCollector()));
         sink.ok(0, 0, "");
       }
-      case SessionCommand command -> sessionStatements.run(command, sink);
+      case SessionCommand command -> sessionStatements.run(command, parameters, sink);
       case ReplicaCommand command -> engine.replicaControl().run(command, session, sink);
       case ViewCommand command -> views.run(command, sink);
       case Statement.RenameTable rename when views.renamesViews(rename) ->
@@ -276,7 +287,7 @@ public final class StatementExecutor {
       case NamedCommand command -> named.run(command, sink);
       case ProgramCommand command -> programs.run(command, parameters, sink);
       case ProgramDdl ddl -> new ProgramStatements(engine, session).run(ddl, sink);
-      case Show show -> new ShowStatement(show, session, engine).run(sink);
+      case Show show -> new ShowStatement(show, session, engine, parameters).run(sink);
       case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->
           engine.execute(session, sql, statement, parameters, sink);
     }

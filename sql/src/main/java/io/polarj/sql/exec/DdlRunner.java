@@ -24,6 +24,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ParameterType;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -33,8 +34,6 @@ import java.util.function.UnaryOperator;
  * takes the metadata locks. {@link DdlExecutor} validates and applies table changes. Thread-safe.
  */
 public final class DdlRunner {
-  private static final Object[] NO_PARAMETERS = new Object[0];
-
   private final Engine engine;
   private final ServerInfo server;
   private final CatalogTables catalogTables;
@@ -103,7 +102,7 @@ public final class DdlRunner {
     return new ColumnDefaults(binder).values(column, session);
   }
 
-  void run(Session session, Statement.Ddl ddl, ResultSink sink) {
+  void run(Session session, Statement.Ddl ddl, Parameters parameters, ResultSink sink) {
     if (ddl instanceof Statement.AlterDatabase alter) {
       session
           .schemas()
@@ -116,7 +115,7 @@ public final class DdlRunner {
       session.transactions().commit();
     }
     if (ddl instanceof Statement.CreateTable create && create.rows() != null) {
-      createFromQuery(session, create, sink);
+      createFromQuery(session, create, parameters, sink);
       return;
     }
     try {
@@ -148,11 +147,15 @@ public final class DdlRunner {
   }
 
   /** Creates the table, then inserts its rows. If the insert fails, the table is dropped. */
-  private void createFromQuery(Session session, Statement.CreateTable create, ResultSink sink) {
+  private void createFromQuery(
+      Session session, Statement.CreateTable create, Parameters parameters, ResultSink sink) {
     String named = create.name().schema();
     String schema = named != null ? named : session.currentSchema();
     Statement.Query query = new Statement.Query(create.rows().query(), List.of());
-    BoundQuery bound = (BoundQuery) plans.bind(query, session, List.of());
+    List<ParameterType> types = List.of(parameters.types());
+    BoundQuery bound =
+        (BoundQuery)
+            plans.bind(query, session, types.stream().map(ParameterType::forColumn).toList());
     TableFromQuery table =
         new TableFromQuery(
             create,
@@ -179,14 +182,14 @@ public final class DdlRunner {
     try {
       runner.run(
           session,
-          NO_PARAMETERS,
+          parameters.values(),
           sink,
           (_, _) ->
               plans.create(
                   session,
                   rows,
-                  () -> filling.bind(rows, BindInputs.of(session), List.of()),
-                  NO_PARAMETERS));
+                  () -> filling.bind(rows, BindInputs.of(session), types),
+                  parameters.values()));
       commit.run();
     } catch (RuntimeException e) {
       commit.run();

@@ -7,6 +7,7 @@ import io.polarj.sql.value.type.NumericTypes;
 import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,8 @@ record Parameters(Object[] values, ParameterType[] types) {
           case TIME -> parameters.readTime(i, text);
           case COUNT -> parameters.readCount(i, text);
         }
+      } else if (values[i] instanceof byte[] bytes && contexts.get(i) == ParameterContext.COUNT) {
+        parameters.readCount(i, new String(bytes, StandardCharsets.ISO_8859_1));
       }
     }
     return parameters;

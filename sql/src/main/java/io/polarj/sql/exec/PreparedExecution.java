@@ -1,6 +1,7 @@
 package io.polarj.sql.exec;
 
 import io.polarj.sql.exec.statement.StatementPlan;
+import io.polarj.sql.expr.Values;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.ParameterContext;
 import java.util.List;
@@ -28,6 +29,13 @@ final class PreparedExecution implements PlanRunner.PlanSource {
   /** The array that holds the values for the most recent plan. */
   Object[] values() {
     return values;
+  }
+
+  /** The values in the contexts that their placeholders have now. */
+  Parameters parameters() {
+    return values == given
+        ? Parameters.of(given)
+        : Parameters.inContext(given, plans.contexts(session, statement));
   }
 
   @Override
@@ -66,7 +74,7 @@ final class PreparedExecution implements PlanRunner.PlanSource {
 
   private static boolean hasText(Object[] values) {
     for (Object value : values) {
-      if (value instanceof String) {
+      if (Values.isString(value)) {
         return true;
       }
     }

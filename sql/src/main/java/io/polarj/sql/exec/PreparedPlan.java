@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.result.ResultColumn;
@@ -17,7 +18,13 @@ public interface PreparedPlan {
   /** The number of {@code ?} placeholders. */
   int parameterCount();
 
-  /** The result columns; empty for a statement without a result set. */
+  /** The type that the place of a placeholder calls for. Text stands for any type. */
+  ColumnType parameterType(int index);
+
+  /**
+   * The result columns; empty for a statement without a result set, and for some whose columns are
+   * known only when they run.
+   */
   List<ResultColumn> columns();
 
   Statement statement();

@@ -1,9 +1,12 @@
 package io.polarj.sql.exec;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
@@ -68,6 +71,18 @@ final class PreparedStatementPlan implements PreparedPlan {
   @Override
   public List<ResultColumn> columns() {
     return columns;
+  }
+
+  @Override
+  public ColumnType parameterType(int index) {
+    ParameterContext context = context(index);
+    return context == ParameterContext.COUNT
+        ? MySqlTypes.UNSIGNED_BIGINT
+        : context.type().columnType();
+  }
+
+  ParameterContext context(int index) {
+    return index < contexts.list().size() ? contexts.list().get(index) : ParameterContext.ANY;
   }
 
   ParameterContexts contexts() {

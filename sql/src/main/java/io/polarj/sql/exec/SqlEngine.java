@@ -20,6 +20,7 @@ import io.polarj.sql.exec.statement.InsertPlan;
 import io.polarj.sql.exec.statement.LoadPlan;
 import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.exec.write.RowChecks;
+import io.polarj.sql.expr.Values;
 import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.LexerOptions;
@@ -28,6 +29,7 @@ import io.polarj.sql.lex.StatementSize;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.LoadData;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
@@ -91,8 +93,8 @@ public final class SqlEngine {
     session.statement().plansWith(StatementSize.of(sql, lexer).planningBytes());
   }
 
-  /** Prepares a statement with {@code ?} parameters. */
-  public PreparedPlan prepare(Session session, String sql) {
+  /** Parses a statement that may have {@code ?} placeholders. */
+  public static MySqlParser.Parsed parseWithParameters(Session session, String sql) {
     TimeLimit.beforeParsing(session, sql);
     countPlanning(session, sql);
     MySqlParser.Parsed parsed = MySqlParser.parse(sql, session.interruptibleParsing());
@@ -100,17 +102,39 @@ public final class SqlEngine {
     if (parsed.parameterCount() > StatementLimits.MAX_PLACEHOLDERS) {
       throw SqlError.PS_MANY_PARAM.with();
     }
-    Statement statement = parsed.statement();
-    if (statement instanceof Statement.Query || statement instanceof Statement.Dml) {
-      return plans.prepare(session, parsed.outline(), statement, parsed.parameterCount());
-    }
-    if (statement instanceof LoadData) {
-      throw SqlError.UNSUPPORTED_PS.with();
-    }
-    List<ResultColumn> columns =
-        statement instanceof Statement.Explain explain ? Explanation.columns(explain) : List.of();
+    return parsed;
+  }
+
+  /** Prepares a statement that this class runs. */
+  public PreparedPlan prepare(Session session, String sql) {
+    return prepare(session, parseWithParameters(session, sql));
+  }
+
+  /** Checks the statement if it is or contains a query or DML. */
+  public PreparedPlan prepare(Session session, MySqlParser.Parsed parsed) {
+    return Binder.binds(parsed.statement())
+        ? plans.prepare(session, parsed.outline(), parsed.statement(), parsed.parameterCount())
+        : prepareUnchecked(session, parsed, List.of());
+  }
+
+  /** Prepares any statement without binding it. It announces {@code columns} as its result. */
+  public PreparedPlan prepareUnchecked(
+      Session session, MySqlParser.Parsed parsed, List<ResultColumn> columns) {
     return new PreparedStatementPlan(
-        session.currentSchema(), parsed.outline(), statement, parsed.parameterCount(), columns);
+        session.currentSchema(),
+        parsed.outline(),
+        parsed.statement(),
+        parsed.parameterCount(),
+        columns);
+  }
+
+  /** Checks the names, types and privileges of an expression without evaluating it. */
+  public void check(Session session, Expression expression) {
+    plans.prepare(
+        session,
+        new Outline(expression.sql(), LexerOptions.DEFAULT),
+        expression.query(),
+        expression.parameterCount());
   }
 
   /** Runs a prepared statement; {@code parameters} has a value (or null) for each {@code ?}. */
@@ -128,7 +152,7 @@ public final class SqlEngine {
       Session session, PreparedStatementPlan statement, Object[] values, ResultSink sink) {
     PreparedExecution execution = new PreparedExecution(plans, session, statement, values);
     switch (statement.statement()) {
-      case Statement.Ddl ddl -> ddlRunner.run(session, ddl, sink);
+      case Statement.Ddl ddl -> ddlRunner.run(session, ddl, execution.parameters(), sink);
       case Statement.Explain explain -> explain(session, explain, execution, sink);
       default -> {
         TimeLimit.beforePlanning(session, statement.statement());
@@ -141,9 +165,7 @@ public final class SqlEngine {
   public void requireNumericCounts(PreparedPlan prepared, Object[] values) {
     PreparedStatementPlan statement = (PreparedStatementPlan) prepared;
     for (int i = 0; i < Math.min(values.length, statement.parameterCount()); i++) {
-      if (values[i] instanceof String
-          && statement.contexts().list().size() > i
-          && statement.contexts().list().get(i) == ParameterContext.COUNT) {
+      if (Values.isString(values[i]) && statement.context(i) == ParameterContext.COUNT) {
         throw SqlError.WRONG_ARGUMENTS.with("EXECUTE");
       }
     }

@@ -1,7 +1,9 @@
 package io.polarj.sql.parse;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.parse.ast.BinlogCommand;
+import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.Statement;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,13 +45,24 @@ final class BinlogParser {
     String file = tokens.accept("IN") ? tokens.nameOrString() : null;
     long position = tokens.accept("FROM") ? tokens.number() : 0;
     if (!tokens.accept("LIMIT")) {
-      return new BinlogCommand.ShowEvents(file, position, 0, Long.MAX_VALUE);
+      return new BinlogCommand.ShowEvents(file, position, null, null);
     }
-    long first = tokens.number();
+    Expression first = count();
     return tokens.acceptSymbol(",")
-        ? new BinlogCommand.ShowEvents(file, position, first, tokens.number())
+        ? new BinlogCommand.ShowEvents(file, position, first, count())
         : new BinlogCommand.ShowEvents(
-            file, position, tokens.accept("OFFSET") ? tokens.number() : 0, first);
+            file, position, tokens.accept("OFFSET") ? count() : null, first);
+  }
+
+  /** A number or a placeholder. */
+  private Expression count() {
+    int start = tokens.mark();
+    if (tokens.peek().kind() == TokenKind.PARAMETER) {
+      tokens.next();
+    } else {
+      tokens.number();
+    }
+    return tokens.located(MySqlParser.parseValue(tokens.textFrom(start), tokens.options()), start);
   }
 
   private BinlogCommand purge() {
@@ -60,9 +73,10 @@ final class BinlogParser {
       return new BinlogCommand.PurgeTo(tokens.nameOrString());
     }
     tokens.expect("BEFORE");
+    int start = tokens.mark();
+    String seconds = "UNIX_TIMESTAMP(" + tokens.expressionText() + ")";
     return new BinlogCommand.PurgeBefore(
-        MySqlParser.parseValue(
-            "UNIX_TIMESTAMP(" + tokens.expressionText() + ")", tokens.options()));
+        tokens.located(MySqlParser.parseValue(seconds, tokens.options()), start));
   }
 
   private BinlogCommand reset() {

@@ -27,7 +27,7 @@ final class CallParser {
     boolean alone = tokens.peek().isOperator(",") || tokens.peek().isOperator(")");
     tokens.rewind(start);
     Expression value = ProgramExpressions.stored(tokens);
-    return new ProgramCommand.Argument(value, tokens.parametersFrom(start), alone ? target : null);
+    return new ProgramCommand.Argument(value, alone ? target : null);
   }
 
   private static VariableTarget target(TokenCursor tokens) {

@@ -4,7 +4,6 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.parse.ast.NamedCommand;
-import io.polarj.sql.parse.ast.ProgramCommand;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.SessionCommand.FlushOption;
 import io.polarj.sql.parse.ast.SqlOption;
@@ -43,15 +42,10 @@ final class CommandParser {
     if (production == null) {
       return null;
     }
-    if (tokens.hasParameters() && !tokens.peek(-1).is("CALL")) {
-      throw SqlError.UNSUPPORTED_PS.with(); // makes drivers substitute the values
-    }
+    int parameterCount = tokens.countParameters();
     Statement.Command command = resets ? parser.resetList(production.get()) : production.get();
     tokens.expectEnd();
-    return new MySqlParser.Parsed(
-        command,
-        command instanceof ProgramCommand.Call call ? call.parameterCount() : 0,
-        tokens.outline());
+    return new MySqlParser.Parsed(command, parameterCount, tokens.outline());
   }
 
   private Supplier<Statement.Command> production(String first) {

@@ -13,7 +13,8 @@ final class ProgramExpressions {
 
   /** The next expression, whose value is going to be assigned. */
   static Expression stored(TokenCursor tokens) {
-    return parse(text(tokens, () -> false), tokens, true);
+    int start = tokens.mark();
+    return tokens.located(parse(text(tokens, () -> false), tokens, true), start);
   }
 
   static Expression tested(String text, TokenCursor tokens) {

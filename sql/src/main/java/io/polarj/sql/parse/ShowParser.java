@@ -29,11 +29,7 @@ final class ShowParser {
           case FROM_SCHEMA -> new TableName(acceptFrom(tokens) ? tokens.name() : null, null);
           case FROM_TABLE -> fromTable(tokens);
         };
-    boolean filtered =
-        switch (kind.operand()) {
-          case FILTER, FROM_SCHEMA, FROM_TABLE -> true;
-          case NONE, SCHEMA, OBJECT -> false;
-        };
+    boolean filtered = kind.filtered();
     String like = filtered && tokens.accept("LIKE") ? tokens.nameOrString() : null;
     Expression where =
         filtered && like == null && tokens.accept("WHERE") ? tokens.expression() : null;

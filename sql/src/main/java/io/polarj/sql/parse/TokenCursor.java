@@ -17,6 +17,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.VariableResolver;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,6 +33,9 @@ final class TokenCursor {
   /** Read on demand, because the text may continue with further statements. */
   private final List<Token> tokens = new ArrayList<>();
 
+  /** The positions of the placeholders among the tokens, in ascending order. */
+  private final List<Integer> parameters = new ArrayList<>();
+
   private ParserOptions options;
   private int position;
 
@@ -45,7 +49,14 @@ final class TokenCursor {
     this.outline = outline;
     this.sql = outline.text();
     this.lexer = new Lexer(sql, options.lexer());
-    tokens.addAll(all);
+    all.forEach(this::add);
+  }
+
+  private void add(Token token) {
+    if (token.kind() == TokenKind.PARAMETER) {
+      parameters.add(tokens.size());
+    }
+    tokens.add(token);
   }
 
   Outline outline() {
@@ -81,7 +92,7 @@ final class TokenCursor {
           && (tokens.isEmpty() || tokens.getLast().kind() != TokenKind.END)) {
         options.step().run();
         lexer.advance();
-        tokens.add(lexer.token());
+        add(lexer.token());
         StatementLimits.checkSize(tokens.size());
       }
     } catch (UnterminatedException e) {
@@ -131,10 +142,12 @@ final class TokenCursor {
   }
 
   int parametersFrom(int mark) {
-    return (int)
-        tokens.subList(mark, position).stream()
-            .filter(token -> token.kind() == TokenKind.PARAMETER)
-            .count();
+    return parametersBefore(position) - parametersBefore(mark);
+  }
+
+  private int parametersBefore(int mark) {
+    int found = Collections.binarySearch(parameters, mark);
+    return found < 0 ? -found - 1 : found;
   }
 
   /** A name with an optional qualifier. */
@@ -249,7 +262,14 @@ final class TokenCursor {
 
   /** Parses an expression that ends before a top-level comma or an unmatched parenthesis. */
   Expression expression() {
-    return MySqlParser.parseValue(expressionText(), options);
+    int start = mark();
+    return located(MySqlParser.parseValue(expressionText(), options), start);
+  }
+
+  /** Gives an expression the placeholders that were read since the mark. */
+  Expression located(Expression expression, int mark) {
+    int count = parametersFrom(mark);
+    return count == 0 ? expression : expression.withParameters(parametersBefore(mark), count);
   }
 
   TableName tableName() {
@@ -266,10 +286,10 @@ final class TokenCursor {
     return List.copyOf(elements);
   }
 
-  boolean hasParameters() {
-    peek(sql.length()); // reads all tokens
-
-    return tokens.stream().anyMatch(token -> token.kind() == TokenKind.PARAMETER);
+  /** Reads all tokens, and returns the number of placeholders among them. */
+  int countParameters() {
+    peek(sql.length());
+    return parameters.size();
   }
 
   SqlException syntaxError() {

@@ -417,7 +417,7 @@ final class AuditDisguiseTest {
         String values = ",@v".repeat(bound.split("\\?", -1).length - 1).substring(1);
         assertThat(node.after("PREPARE s FROM '" + bound + "'", "EXECUTE s USING " + values))
             .as(bound)
-            .anyMatch(record -> record.contains("[\"?\"") || record.endsWith(" 1295"))
+            .anyMatch(record -> record.contains("[\"?\""))
             .noneMatch(record -> record.contains("qzx"));
       }
       assertThat(

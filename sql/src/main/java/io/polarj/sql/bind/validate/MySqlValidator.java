@@ -370,7 +370,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     }
     return type.isNull()
         ? untyped()
-        : types.constant(MySqlTypes.of(type.columnType(), type.malformed()));
+        : types.constant(MySqlTypes.of(type.columnType(), type.nullable()));
   }
 
   /** The placeholder type of DEFAULT, VALUES(column) and a parameter whose value is unknown. */

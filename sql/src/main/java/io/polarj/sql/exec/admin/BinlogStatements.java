@@ -24,8 +24,10 @@ public final class BinlogStatements {
   private final SqlEngine engine;
   private final Session session;
   private final Binlog binlog;
+  private final CommandValues values;
 
-  public BinlogStatements(SqlEngine engine, Session session) {
+  public BinlogStatements(SqlEngine engine, Session session, Object[] parameters) {
+    this.values = new CommandValues(engine, session, parameters);
     this.engine = engine;
     this.session = session;
     this.binlog = engine.engine().binlog();
@@ -69,8 +71,7 @@ public final class BinlogStatements {
   }
 
   private void purgeBefore(Expression epochSeconds) {
-    if (!(new SessionStatements(engine, session).evaluate(epochSeconds).value()
-            instanceof Number seconds)
+    if (!(values.evaluate(epochSeconds).value() instanceof Number seconds)
         || seconds.longValue() == 0) {
       throw SqlError.WRONG_ARGUMENTS.with("PURGE LOGS BEFORE");
     }
@@ -129,9 +130,11 @@ public final class BinlogStatements {
         named(show.file()).orElseThrow(() -> eventsFailed("Could not find target log"));
     EventReader events =
         new EventReader(file, Math.max(show.position(), BinlogFile.FIRST_EVENT), binlog::read);
+    long skipped = count(show.skipped(), 0);
+    long limit = count(show.limit(), Long.MAX_VALUE);
     StoredEvent event = next(events);
     sink.columns(table.columns());
-    for (long count = -show.skipped(); event != null && count < show.limit(); count++) {
+    for (long count = -skipped; event != null && count < limit; count++) {
       session.checkInterrupted();
       if (count >= 0) {
         BinlogFormat.Summary summary =
@@ -149,6 +152,14 @@ public final class BinlogStatements {
       event = next(events);
     }
     sink.end();
+  }
+
+  private long count(Expression written, long absent) {
+    long count = written == null ? absent : values.integer(written);
+    if (count < 0) {
+      throw SqlError.WRONG_ARGUMENTS.with("LIMIT");
+    }
+    return count;
   }
 
   private static StoredEvent next(EventReader events) {

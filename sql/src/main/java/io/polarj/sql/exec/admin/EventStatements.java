@@ -229,6 +229,6 @@ final class EventStatements {
   }
 
   private Object evaluate(Expression expression) {
-    return new SessionStatements(engine, session).evaluate(expression).value();
+    return new CommandValues(engine, session, new Object[0]).evaluate(expression).value();
   }
 }

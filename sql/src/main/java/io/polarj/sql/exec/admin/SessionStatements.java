@@ -1,18 +1,12 @@
 package io.polarj.sql.exec.admin;
 
-import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
-import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.metadata.variable.CompletionType;
 import io.polarj.sql.metadata.variable.Variables;
-import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTransaction;
-import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.session.variable.GlobalAssignments;
 import io.polarj.sql.session.variable.ReportedVariables;
 import io.polarj.sql.value.temporal.PointInTime;
@@ -29,7 +23,8 @@ public final class SessionStatements {
     this.session = session;
   }
 
-  public void run(SessionCommand command, ResultSink sink) {
+  public void run(SessionCommand command, Object[] parameters, ResultSink sink) {
+    CommandValues values = new CommandValues(engine, session, parameters);
     switch (command) {
       case SessionCommand.Diagnostics show -> diagnostics(show).send(sink);
       case SessionCommand.Maintain maintain ->
@@ -37,7 +32,8 @@ public final class SessionStatements {
       case SessionCommand.Checksum checksum ->
           new ChecksumStatement(engine, session).run(checksum, sink);
       case SessionCommand.Flashback flashback -> {
-        Instant time = PointInTime.of(evaluate(flashback.time()).value(), session.timeZone());
+        Instant time =
+            PointInTime.of(values.evaluate(flashback.time()).value(), session.timeZone());
         new FlashbackStatement(engine, session).run(flashback.tables(), time, sink);
       }
       case SessionCommand.Standby request ->
@@ -45,13 +41,13 @@ public final class SessionStatements {
       case SessionCommand.XaRecover recover ->
           XaStatements.list(session.xa().recover(), recover.hex(), sink);
       default -> {
-        runWithoutRows(command);
+        runWithoutRows(command, values);
         sink.ok(0, 0, "");
       }
     }
   }
 
-  private void runWithoutRows(SessionCommand command) {
+  private void runWithoutRows(SessionCommand command, CommandValues values) {
     SessionTransaction transaction = session.transactions();
     switch (command) {
       case SessionCommand.Begin begin -> transaction.start(begin.readOnly(), begin.withSnapshot());
@@ -61,12 +57,16 @@ public final class SessionStatements {
       case SessionCommand.ReleaseSavepoint savepoint -> transaction.release(savepoint.name());
       case SessionCommand.Xa xa -> XaStatements.run(xa, session.xa());
       case SessionCommand.SetVariables set ->
-          new SetStatement(session, this::evaluate).run(set.assignments());
+          new SetStatement(session, values::evaluate).run(set.assignments());
       case SessionCommand.ResetPersist reset ->
           GlobalAssignments.reset(session, reset.name(), reset.ifExists());
       case SessionCommand.Use use -> session.database().use(use.schema());
-      case SessionCommand.Kill kill -> kill(kill);
-      case SessionCommand.Do effects -> effects.expressions().forEach(this::evaluate);
+      case SessionCommand.Kill kill ->
+          session
+              .services()
+              .sessions()
+              .kill(values.integer(kill.id()), kill.connection(), session.privileges());
+      case SessionCommand.Do effects -> effects.expressions().forEach(values::evaluate);
       case SessionCommand.LockTables lock ->
           LockStatements.lock(lock.locks(), session, engine.views());
       case SessionCommand.UnlockTables _ -> session.locks().unlockTables();
@@ -87,13 +87,6 @@ public final class SessionStatements {
     }
   }
 
-  private void kill(SessionCommand.Kill kill) {
-    if (!(evaluate(kill.id()).value() instanceof Number id)) {
-      throw SqlError.WRONG_ARGUMENTS.with("KILL");
-    }
-    session.services().sessions().kill(id.longValue(), kill.connection(), session.privileges());
-  }
-
   private ShowTable diagnostics(SessionCommand.Diagnostics show) {
     if (show.countOnly()) {
       String name = show.errorsOnly() ? "error_count" : "warning_count";
@@ -108,18 +101,5 @@ public final class SessionStatements {
         .limit(show.limit())
         .forEach(entry -> table.row(entry.level(), (long) entry.code(), entry.message()));
     return table;
-  }
-
-  /** Evaluates an expression in this session, leaving FOUND_ROWS() unchanged. */
-  public UserVariable evaluate(Expression expression) {
-    RowCollector result = new RowCollector();
-    long foundRows = session.counters().foundRows();
-    session
-        .transactions()
-        .withLockingReads(() ->
-            engine.execute(session, expression.sql(), expression.query(), new Object[0], result));
-    session.counters().foundRows(foundRows);
-    ColumnType type = result.columns().getFirst().type();
-    return UserVariable.of(StoreConversion.toVariable(result.rows().getFirst()[0], type), type);
   }
 }

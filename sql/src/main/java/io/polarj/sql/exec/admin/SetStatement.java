@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.admin;
 
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.expr.Values;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.VariableCatalog;
 import io.polarj.sql.metadata.variable.VariableScope;
@@ -10,6 +11,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.variable.VariableAssignments;
 import io.polarj.sql.value.type.Collations;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Function;
 
@@ -38,11 +40,13 @@ final class SetStatement {
           assignments.user(user.name(), evaluator.apply(user.value()));
       case Assignment.ToSystemVariable system ->
           assignments.system(
-              VariableCatalog.require(system.name()), system.scope(), value(system.value()));
+              VariableCatalog.require(system.name()),
+              system.scope(),
+              value(system.name(), system.value()));
       case Assignment.Persist persist ->
           assignments.persist(
               VariableCatalog.require(persist.name()),
-              value(persist.value()),
+              value(persist.name(), persist.value()),
               persist.atStartOnly());
       case Assignment.Names names ->
           connectionCollation(
@@ -54,13 +58,30 @@ final class SetStatement {
     }
   }
 
-  private Object value(Assignment.Value value) {
+  private Object value(String variable, Assignment.Value value) {
     return switch (value) {
       case Assignment.Default _ -> VariableAssignments.DEFAULT;
       case Assignment.Literal literal -> literal.value();
       case Assignment.Word word -> word.text();
-      case Assignment.Computed computed -> evaluator.apply(computed.expression()).value();
+      case Assignment.Computed computed -> computed(variable, computed.expression());
     };
+  }
+
+  /** Many drivers bind every value as text. A variable that holds no text takes it as a number. */
+  private Object computed(String variable, Expression expression) {
+    Object value = evaluator.apply(expression).value();
+    Object initial = VariableCatalog.require(variable).initial();
+    if (expression.parameterCount() > 0
+        && value instanceof String text
+        && Values.isNumber(text)
+        && initial != null
+        && !(initial instanceof String)) {
+      BigDecimal number = Values.parseDecimal(text);
+      return number.scale() == 0 && number.toBigInteger().bitLength() < Long.SIZE
+          ? (Object) number.longValue()
+          : number;
+    }
+    return value;
   }
 
   /** Assigns the character set for statements and results, and returns its name. */

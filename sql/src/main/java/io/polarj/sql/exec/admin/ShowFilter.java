@@ -12,14 +12,16 @@ import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
@@ -29,7 +31,8 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 final class ShowFilter {
   private ShowFilter() {}
 
-  static Predicate<Object[]> of(Show show, ShowTable table, SqlEngine engine, Session session) {
+  static Predicate<Object[]> of(
+      Show show, ShowTable table, SqlEngine engine, Session session, Object[] parameters) {
     if (show.like() != null) {
       Pattern pattern = like(show.like());
       table.filteredBy(show.like());
@@ -39,47 +42,58 @@ final class ShowFilter {
     if (show.where() == null) {
       return row -> true;
     }
-    // The values are parameters, so that stored text is never parsed as SQL.
-    String columns =
-        table.columns().stream()
-            .map(column -> "? AS " + Identifiers.quote(column.name()))
-            .collect(Collectors.joining(", "));
-    PreparedPlan condition =
-        engine.prepare(
-            session,
-            "SELECT 1 FROM (SELECT "
-                + columns
-                + ") `row` WHERE ("
-                + show.where().text()
-                + ") LIMIT 1");
+    PreparedPlan condition = condition(show, table, engine, session);
     return row -> {
       RowCollector match = new RowCollector();
-      engine.execute(session, condition, row, match);
+      engine.execute(
+          session,
+          condition,
+          Stream.concat(Stream.of(row), Stream.of(parameters)).toArray(),
+          match);
       return !match.rows().isEmpty();
     };
   }
 
+  /**
+   * A query that has a row if the WHERE clause holds. The values of the table's row precede the
+   * clause's own parameters, so that stored text is never parsed as SQL.
+   */
+  static PreparedPlan condition(Show show, ShowTable table, SqlEngine engine, Session session) {
+    String columns =
+        table.columns().stream()
+            .map(column -> "? AS " + Identifiers.quote(column.name()))
+            .collect(Collectors.joining(", "));
+    return engine.prepare(
+        session,
+        "SELECT 1 FROM (SELECT " + columns + ") `row` WHERE (" + show.where().text() + ") LIMIT 1");
+  }
+
   /** Conditions on a column that hold for every row that the clauses accept. */
-  static List<NameCondition> conditionsOn(String column, Show show, Session session) {
+  static List<NameCondition> conditionsOn(
+      String column, Show show, Session session, Object[] parameters) {
     if (show.like() != null) {
       return List.of(new NameCondition(0, Collations.SYSTEM, true, List.of(show.like())));
     }
     List<NameCondition> found = new ArrayList<>();
     if (show.where() != null && show.where().query().node() instanceof SqlSelect query) {
       Collation collation = session.variable(CharsetVariables.COLLATION_CONNECTION);
-      collect(query.getSelectList().getFirst(), column, collation, found);
+      collect(query.getSelectList().getFirst(), column, collation, parameters, found);
     }
     return found;
   }
 
   private static void collect(
-      SqlNode condition, String column, Collation collation, List<NameCondition> found) {
+      SqlNode condition,
+      String column,
+      Collation collation,
+      Object[] parameters,
+      List<NameCondition> found) {
     if (!(condition instanceof SqlCall call)) {
       return;
     }
     boolean like = call.getOperator().equals(SqlStdOperatorTable.LIKE);
     if (call.getKind() == SqlKind.AND || call.getKind() == SqlKind.AS) {
-      call.getOperandList().forEach(part -> collect(part, column, collation, found));
+      call.getOperandList().forEach(part -> collect(part, column, collation, parameters, found));
     } else if ((like || call.getKind() == SqlKind.EQUALS || call.getKind() == SqlKind.IN)
         && collation != Collation.BINARY
         && call.operandCount() == 2
@@ -88,12 +102,21 @@ final class ShowFilter {
         && name.getSimple().equalsIgnoreCase(column)) {
       SqlNode right = call.operand(1);
       List<SqlNode> values = right instanceof SqlNodeList list ? list : List.of(right);
-      if (values.stream().allMatch(SqlCharStringLiteral.class::isInstance)) {
-        List<String> texts =
-            values.stream().map(value -> ((SqlLiteral) value).getValueAs(String.class)).toList();
+      List<String> texts = values.stream().map(value -> text(value, parameters)).toList();
+      if (texts.stream().allMatch(Objects::nonNull)) {
         found.add(new NameCondition(0, collation, like, texts));
       }
     }
+  }
+
+  /** Null unless the operand is a text literal, or a placeholder that is bound to text. */
+  private static String text(SqlNode operand, Object[] parameters) {
+    return switch (operand) {
+      case SqlCharStringLiteral literal -> literal.getValueAs(String.class);
+      case SqlDynamicParam parameter when parameters[parameter.getIndex()] instanceof String text ->
+          text;
+      default -> null;
+    };
   }
 
   private static Pattern like(String pattern) {

@@ -4,7 +4,6 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.ProgramText;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.event.Event;
 import io.polarj.sql.metadata.event.Schedule;
@@ -21,30 +20,15 @@ import java.util.List;
 
 /** The SHOW statements for routines, triggers and events. */
 final class ShowPrograms {
-  private static final String[] CONTEXT = {
-    "character_set_client", "collation_connection", "Database Collation"
-  };
-
   private final Session session;
   private final Catalog catalog;
-  private final Allocation memory;
 
-  ShowPrograms(Session session, Catalog catalog, Allocation memory) {
-    this.memory = memory;
+  ShowPrograms(Session session, Catalog catalog) {
     this.session = session;
     this.catalog = catalog;
   }
 
-  ShowTable status(RoutineKind kind) {
-    ShowTable table =
-        ShowTable.counted(memory)
-            .text("Db", "Name")
-            .matchesPattern()
-            .text("Type", "Definer")
-            .time("Modified", 0)
-            .time("Created", 0)
-            .text("Security_type", "Comment")
-            .text(CONTEXT);
+  ShowTable status(RoutineKind kind, ShowTable table) {
     for (Routine routine : kind.list(catalog)) {
       CreationContext context = routine.context();
       if (routine.visibleTo(session.privileges())) {
@@ -76,7 +60,7 @@ final class ShowPrograms {
     return new ShowTable()
         .text(title, "sql_mode")
         .longText("Create " + title)
-        .text(CONTEXT)
+        .text(ShowHeaders.PROGRAM_CONTEXT)
         .row(
             routine.name(),
             context.modes().toString(),
@@ -86,16 +70,7 @@ final class ShowPrograms {
             context.databaseCollation());
   }
 
-  ShowTable triggers(List<TableDef> tables) {
-    ShowTable shown =
-        ShowTable.counted(memory)
-            .text("Trigger", "Event", "Table")
-            .matchesPattern()
-            .longText("Statement")
-            .text("Timing")
-            .time("Created", 2)
-            .text("sql_mode", "Definer")
-            .text(CONTEXT);
+  ShowTable triggers(List<TableDef> tables, ShowTable shown) {
     for (TableDef table : tables) {
       if (!session.privileges().allows(Privilege.TRIGGER, Store.resourceOf(table))) {
         continue;
@@ -134,7 +109,7 @@ final class ShowPrograms {
     return new ShowTable()
         .text("Trigger", "sql_mode")
         .longText("SQL Original Statement")
-        .text(CONTEXT)
+        .text(ShowHeaders.PROGRAM_CONTEXT)
         .time("Created", 2)
         .row(
             trigger.name(),
@@ -146,19 +121,7 @@ final class ShowPrograms {
             context.created(session.timeZone()));
   }
 
-  ShowTable events(String schema) {
-    ShowTable table =
-        ShowTable.counted(memory)
-            .text("Db", "Name")
-            .matchesPattern()
-            .text("Definer", "Time zone", "Type")
-            .time("Execute at", 0)
-            .text("Interval value", "Interval field")
-            .time("Starts", 0)
-            .time("Ends", 0)
-            .text("Status")
-            .number("Originator")
-            .text(CONTEXT);
+  ShowTable events(String schema, ShowTable table) {
     for (Event event : Event.list(catalog.objects(), schema)) {
       Schedule schedule = event.schedule();
       boolean once = schedule.every() == null;
@@ -195,7 +158,7 @@ final class ShowPrograms {
     return new ShowTable()
         .text("Event", "sql_mode", "time_zone")
         .longText("Create Event")
-        .text(CONTEXT)
+        .text(ShowHeaders.PROGRAM_CONTEXT)
         .row(
             event.name(),
             context.modes().toString(),

@@ -23,6 +23,7 @@ import io.polarj.sql.parse.ast.Show;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
+import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.variable.ReportedVariables;
 import io.polarj.sql.value.temporal.TimestampDefaults;
@@ -41,8 +42,10 @@ public final class ShowStatement {
   private final SqlEngine engine;
   private final Catalog catalog;
   private final Allocation memory;
+  private final Object[] parameters;
 
-  public ShowStatement(Show show, Session session, SqlEngine engine) {
+  public ShowStatement(Show show, Session session, SqlEngine engine, Object[] parameters) {
+    this.parameters = parameters;
     this.show = show;
     this.session = session;
     this.engine = engine;
@@ -50,39 +53,61 @@ public final class ShowStatement {
     this.memory = session.memory().allocate();
   }
 
+  /**
+   * Checks the WHERE clause of a statement that is being prepared, and returns the result's
+   * columns. As in MySQL, the kinds that take no such clause announce none.
+   */
+  public static List<ResultColumn> describe(Show show, Session session, SqlEngine engine) {
+    if (!show.kind().filtered()) {
+      return List.of();
+    }
+    ShowTable table = ShowHeaders.of(show, () -> listed(schemaName(show, session)));
+    if (show.like() != null) {
+      table.filteredBy(show.like());
+    } else if (show.where() != null) {
+      ShowFilter.condition(show, table, engine, session);
+    }
+    return table.columns();
+  }
+
   public void run(ResultSink sink) {
     try (memory) {
       ShowTable table = table();
-      table.rows().removeIf(ShowFilter.of(show, table, engine, session).negate());
+      table.rows().removeIf(ShowFilter.of(show, table, engine, session, parameters).negate());
       table.send(sink);
       session.counters().foundRows(table.rows().size());
     }
   }
 
+  private ShowTable header() {
+    return ShowHeaders.of(show, this::schemaClause).countedIn(memory);
+  }
+
   private ShowTable table() {
     return switch (show.kind()) {
       case DATABASES -> databases();
-      case TABLES -> tables(show.full());
+      case TABLES -> tables();
       case TABLE_STATUS -> tableStatus();
-      case OPEN_TABLES -> new ShowTable().text("Database", "Table").number("In_use", "Name_locked");
+      case OPEN_TABLES -> header();
       case CREATE_DATABASE -> createDatabase(false);
       case CREATE_DATABASE_IF_NOT_EXISTS -> createDatabase(true);
       case CREATE_TABLE -> view() == null ? createTable() : createView();
       case CREATE_VIEW -> createView();
       case COLUMNS -> columns(show.full());
       case INDEXES -> indexes();
-      case TRIGGERS -> programs().triggers(visibleTables());
+      case TRIGGERS -> programs().triggers(visibleTables(), header());
       case CREATE_TRIGGER -> programs().createTrigger(show.object());
-      case EVENTS -> programs().events(show.object().qualified(session.currentSchema()).schema());
+      case EVENTS ->
+          programs().events(show.object().qualified(session.currentSchema()).schema(), header());
       case CREATE_EVENT -> programs().createEvent(show.object());
-      case PROCEDURE_STATUS -> programs().status(RoutineKind.PROCEDURE);
+      case PROCEDURE_STATUS -> programs().status(RoutineKind.PROCEDURE, header());
       case CREATE_PROCEDURE -> programs().createRoutine(RoutineKind.PROCEDURE, show.object());
-      case FUNCTION_STATUS -> programs().status(RoutineKind.FUNCTION);
+      case FUNCTION_STATUS -> programs().status(RoutineKind.FUNCTION, header());
       case CREATE_FUNCTION -> programs().createRoutine(RoutineKind.FUNCTION, show.object());
       case GLOBAL_VARIABLES -> variables(true);
       case VARIABLES -> variables(false);
-      case GLOBAL_STATUS -> StatusVariables.table(session, engine, true);
-      case STATUS -> StatusVariables.table(session, engine, false);
+      case GLOBAL_STATUS -> StatusVariables.table(session, engine, true, header());
+      case STATUS -> StatusVariables.table(session, engine, false, header());
       case PROCESSLIST -> processes(show.full());
       case ENGINE_INNODB_STATUS -> InnodbStatus.table(session);
       case ENGINE_DETAILS -> new ShowTable().text("Type", "Name", "Status");
@@ -153,19 +178,28 @@ public final class ShowStatement {
   private ShowTable databases() {
     TreeSet<String> names = new TreeSet<>(catalog.schemas());
     names.addAll(SystemSchemas.names());
-    ShowTable table = ShowTable.counted(memory).text("Database").withPatternInHeader();
+    ShowTable table = header();
     names.stream().filter(session.privileges()::seesDatabaseName).forEach(table::row);
     return table;
   }
 
   private String schemaClause() {
+    String schema = schemaName(show, session);
+    if (!session.services().schemaExists(schema)) {
+      throw SqlError.BAD_DB.with(schema);
+    }
+    return listed(schema);
+  }
+
+  private static String schemaName(Show show, Session session) {
     String schema = show.schema() != null ? show.schema() : session.currentSchema();
     if (schema == null) {
       throw SqlError.NO_DB.with();
     }
-    if (!session.services().schemaExists(schema)) {
-      throw SqlError.BAD_DB.with(schema);
-    }
+    return schema;
+  }
+
+  private static String listed(String schema) {
     return SystemSchemas.is(schema) ? schema.toLowerCase(Locale.ROOT) : schema;
   }
 
@@ -179,7 +213,7 @@ public final class ShowStatement {
           default -> "Name";
         };
     CatalogSelection selection = new CatalogSelection(catalog).inSchema(schema);
-    ShowFilter.conditionsOn(nameColumn, show, session).forEach(selection::named);
+    ShowFilter.conditionsOn(nameColumn, show, session, parameters).forEach(selection::named);
     return selection;
   }
 
@@ -189,12 +223,8 @@ public final class ShowStatement {
         .toList();
   }
 
-  private ShowTable tables(boolean full) {
-    ShowTable table =
-        ShowTable.counted(memory).text("Tables_in_" + schemaClause()).withPatternInHeader();
-    if (full) {
-      table.text("Table_type");
-    }
+  private ShowTable tables() {
+    ShowTable table = header();
     tableRows().forEach(row -> table.row(Arrays.copyOf(row, table.columns().size())));
     return inNameOrder(table);
   }
@@ -224,25 +254,7 @@ public final class ShowStatement {
   }
 
   private ShowTable tableStatus() {
-    ShowTable table =
-        ShowTable.counted(memory)
-            .text("Name", "Engine")
-            .number("Version")
-            .text("Row_format")
-            .number(
-                "Rows",
-                "Avg_row_length",
-                "Data_length",
-                "Max_data_length",
-                "Index_length",
-                "Data_free",
-                "Auto_increment")
-            .time("Create_time", 0)
-            .time("Update_time", 0)
-            .time("Check_time", 0)
-            .text("Collation")
-            .number("Checksum")
-            .text("Create_options", "Comment");
+    ShowTable table = header();
     tableRows()
         .forEach(row -> {
           row[1] = row[0]; // The name takes the place of TABLE_TYPE.
@@ -261,14 +273,7 @@ public final class ShowStatement {
 
   private ShowTable columns(boolean full) {
     TableDef definition = tableOrView();
-    ShowTable table = ShowTable.counted(memory).text("Field").longText("Type");
-    if (full) {
-      table.text("Collation");
-    }
-    table.text("Null", "Key").longText("Default").text("Extra");
-    if (full) {
-      table.text("Privileges", "Comment");
-    }
+    ShowTable table = header();
     for (Object[] row :
         TableDescription.columns(
             TimestampDefaults.inZone(definition, session.timeZone()), full, session.privileges())) {
@@ -280,18 +285,8 @@ public final class ShowStatement {
   }
 
   private ShowTable indexes() {
-
     TableDef definition = tableOrView();
-    ShowTable table =
-        ShowTable.counted(memory)
-            .text("Table")
-            .number("Non_unique")
-            .text("Key_name")
-            .number("Seq_in_index")
-            .text("Column_name", "Collation")
-            .number("Cardinality", "Sub_part")
-            .text("Packed", "Null", "Index_type", "Comment", "Index_comment", "Visible")
-            .text("Expression");
+    ShowTable table = header();
     for (Object[] row : TableDescription.indexes(definition, statistics(definition))) {
       table.row(row);
     }
@@ -299,7 +294,7 @@ public final class ShowStatement {
   }
 
   private ShowTable variables(boolean global) {
-    ShowTable table = new ShowTable().text("Variable_name", "Value");
+    ShowTable table = header();
     ReportedVariables.show(session, global ? VariableScope.GLOBAL : VariableScope.SESSION)
         .forEach(table::row);
     return table;
@@ -307,7 +302,8 @@ public final class ShowStatement {
 
   private ShowTable processes(boolean full) {
     ShowTable table =
-        ShowTable.counted(memory)
+        new ShowTable()
+            .countedIn(memory)
             .number("Id")
             .text("User", "Host", "db", "Command")
             .number("Time")
@@ -342,20 +338,13 @@ public final class ShowStatement {
   }
 
   private ShowTable collations() {
-    ShowTable table =
-        new ShowTable()
-            .text("Collation", "Charset")
-            .number("Id")
-            .text("Default", "Compiled")
-            .number("Sortlen")
-            .text("Pad_attribute");
+    ShowTable table = header();
     CharsetListing.collations().forEach(table::row);
     return table;
   }
 
   private ShowTable characterSets() {
-    ShowTable table =
-        new ShowTable().text("Charset", "Description", "Default collation").number("Maxlen");
+    ShowTable table = header();
     CharsetListing.characterSets().forEach(row -> table.row(row[0], row[2], row[1], row[3]));
     return table;
   }
@@ -370,6 +359,6 @@ public final class ShowStatement {
   }
 
   private ShowPrograms programs() {
-    return new ShowPrograms(session, catalog, memory);
+    return new ShowPrograms(session, catalog);
   }
 }

@@ -19,11 +19,10 @@ final class ShowTable {
   private int patternColumn;
   private Allocation memory;
 
-  /** A table whose rows are counted in {@code memory}, because clients decide their number. */
-  static ShowTable counted(Allocation memory) {
-    ShowTable table = new ShowTable();
-    table.memory = memory;
-    return table;
+  /** Counts the rows in {@code allocation}, because clients decide their number. */
+  ShowTable countedIn(Allocation allocation) {
+    memory = allocation;
+    return this;
   }
 
   ShowTable text(String... names) {

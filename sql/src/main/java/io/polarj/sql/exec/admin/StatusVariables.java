@@ -17,10 +17,9 @@ public final class StatusVariables {
     return values;
   }
 
-  static ShowTable table(Session session, SqlEngine sql, boolean global) {
+  static ShowTable table(Session session, SqlEngine sql, boolean global, ShowTable table) {
     Map<String, Object> values = ReportedStatus.show(session, global);
     values.putAll(sql.status());
-    ShowTable table = new ShowTable().text("Variable_name", "Value");
     values.forEach((name, value) -> table.row(name, value.toString()));
     return table;
   }

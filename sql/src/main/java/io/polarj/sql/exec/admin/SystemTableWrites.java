@@ -99,6 +99,11 @@ public final class SystemTableWrites {
     return columns.stream().map(ColumnDef::name).toList();
   }
 
+  /** Whether {@link #change} runs DML on the table instead of refusing it. */
+  public static boolean accepts(TableDef table, boolean inserts) {
+    return GrantTable.of(table) != null || (inserts && isLoadable(table));
+  }
+
   /**
    * Runs DML that the binder has refused because its target is a system table.
    *

@@ -17,7 +17,6 @@ import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** One CALL: passes the arguments, runs the procedure and delivers its OUT parameters. */
@@ -67,7 +66,6 @@ final class ProcedureCall {
 
   private void passArguments(Object[] bound) {
     session.audit().hideValues(); // An argument that reads a table gets a record of its own.
-    int position = 0;
     for (int i = 0; i < arguments.size(); i++) {
       ProgramCommand.Argument argument = arguments.get(i);
       Program.Parameter parameter = frame.program.parameters().get(i);
@@ -78,13 +76,12 @@ final class ProcedureCall {
         frame.assign(
             parameter.variable(),
             runtime.evaluate(
-                argument.parameterCount() == 0
+                argument.value().parameterCount() == 0
                     ? argument.value()
                     : argument.value().assignedTo(parameter.variable().type()),
-                Arrays.copyOfRange(bound, position, position + argument.parameterCount())),
+                argument.value().parameters(bound)),
             session);
       }
-      position += argument.parameterCount();
     }
   }
 

@@ -34,7 +34,6 @@ import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
@@ -102,17 +101,12 @@ public final class ProgramRuntime implements StoredPrograms {
     }
     session.consistency().awaitReadable();
     List<String> arguments = new ArrayList<>();
-    int position = 0;
     for (ProgramCommand.Argument argument : call.arguments()) {
-      Object value =
-          evaluate(
-              argument.value(),
-              Arrays.copyOfRange(bound, position, position + argument.parameterCount()));
+      Object value = evaluate(argument.value(), argument.value().parameters(bound));
       if (value == null) {
         throw SqlError.WRONG_ARGUMENTS.with(procedure);
       }
       arguments.add(Values.toText(value instanceof TypedValue typed ? typed.value() : value));
-      position += argument.parameterCount();
     }
     session.audit().callsBuiltIn(arguments);
     engine.ddl().call(session, procedure, arguments, engine.views(), results(sink));

@@ -41,7 +41,7 @@ public final class Explanation {
 
   private Explanation() {}
 
-  public static List<ResultColumn> columns(Statement.Explain explain) {
+  static List<ResultColumn> columns(Statement.Explain explain) {
     return explain.format().equals("TRADITIONAL") ? COLUMNS : DOCUMENT;
   }
 

@@ -9,8 +9,12 @@ public sealed interface BinlogCommand extends Statement.Command {
 
   record ShowFiles() implements Listing {}
 
-  /** {@code file} is null for the oldest. {@code skipped} and {@code limit} count events. */
-  record ShowEvents(String file, long position, long skipped, long limit) implements Listing {}
+  /**
+   * {@code file} is null for the oldest. {@code skipped} and {@code limit} count events, and are
+   * null if absent.
+   */
+  record ShowEvents(String file, long position, Expression skipped, Expression limit)
+      implements Listing {}
 
   record PurgeTo(String file) implements BinlogCommand {}
 

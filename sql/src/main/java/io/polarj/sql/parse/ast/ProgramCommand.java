@@ -9,21 +9,16 @@ import java.util.Map;
 /** A statement of the procedural language that a client may also send directly. */
 public sealed interface ProgramCommand extends Statement.Command {
   record Call(TableName name, List<Argument> arguments) implements ProgramCommand {
-    public int parameterCount() {
-      return arguments.stream().mapToInt(Argument::parameterCount).sum();
-    }
-
     /** For EXECUTE ... USING: OUT values for {@code ?} go to these user variables. */
     public Call returningTo(List<String> variables) {
       List<Argument> bound = new ArrayList<>();
-      int position = 0;
       for (Argument argument : arguments) {
         bound.add(
             argument.target() instanceof VariableTarget.Caller
                 ? new Argument(
-                    argument.value(), 1, new VariableTarget.User(variables.get(position)))
+                    argument.value(),
+                    new VariableTarget.User(variables.get(argument.value().firstParameter())))
                 : argument);
-        position += argument.parameterCount();
       }
       return new Call(name, bound);
     }
@@ -41,7 +36,7 @@ public sealed interface ProgramCommand extends Statement.Command {
    * {@code target} receives an OUT value. It is null unless the argument is a variable or a {@code
    * ?}.
    */
-  record Argument(Expression value, int parameterCount, VariableTarget target) {}
+  record Argument(Expression value, VariableTarget target) {}
 
   record Retrieval(VariableTarget target, String item) {}
 }

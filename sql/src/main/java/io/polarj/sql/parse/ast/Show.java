@@ -72,6 +72,14 @@ public record Show(
       return operand;
     }
 
+    /** Whether it takes LIKE or WHERE. */
+    public boolean filtered() {
+      return switch (operand) {
+        case FILTER, FROM_SCHEMA, FROM_TABLE -> true;
+        case NONE, SCHEMA, OBJECT -> false;
+      };
+    }
+
     public List<String> spellings() {
       return spellings;
     }

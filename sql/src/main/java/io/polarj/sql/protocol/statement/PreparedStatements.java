@@ -1,7 +1,5 @@
 package io.polarj.sql.protocol.statement;
 
-import io.polarj.engine.schema.ColumnType;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.dispatch.DeferredPlan;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
@@ -66,9 +64,8 @@ public final class PreparedStatements {
     reply.out().writeShort(parameters).writeByte(0);
     reply.out().writeShort(Math.min(session.warnings().count(), 0xffff)).end();
     if (parameters > 0) {
-      ResultColumn parameter = ResultColumn.of("?", ColumnType.of(TypeKind.VARBINARY));
       for (int i = 0; i < parameters; i++) {
-        reply.column(session, parameter);
+        reply.column(session, ResultColumn.of("?", statement.parameterType(i)));
       }
       reply.endOfDefinitions(session, 0);
     }

@@ -50,11 +50,11 @@ public enum ParameterContext {
 
   /** The widest type of this kind. */
   public ParameterType type() {
-    return new ParameterType(valueClass, scale, false);
+    return new ParameterType(valueClass, scale, false, false);
   }
 
   /** The type of text that is not a valid value of this kind. */
   public ParameterType malformed() {
-    return new ParameterType(valueClass, scale, true);
+    return new ParameterType(valueClass, scale, true, false);
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.sql.value.type;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.value.temporal.TemporalParser;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -12,16 +13,17 @@ import java.time.temporal.ChronoField;
  * The properties of a parameter's value that a plan depends on. {@code valueClass} is {@code Void}
  * for NULL and {@code BigInteger} for a BIGINT UNSIGNED. {@code scale} is the scale of a DECIMAL,
  * or the fractional-second digits of a time or of a string that may be read as one. The value of a
- * {@code malformed} parameter is text, which the plan casts to this type with a warning.
+ * {@code malformed} parameter is text, which the plan casts to this type with a warning. An {@code
+ * unbounded} parameter stands for any value of its class, and for NULL.
  */
-public record ParameterType(Class<?> valueClass, int scale, boolean malformed) {
+public record ParameterType(Class<?> valueClass, int scale, boolean malformed, boolean unbounded) {
   private static final ParameterType NULL = new ParameterType(Void.class, 0);
   private static final ParameterType INTEGER = new ParameterType(Long.class, 0);
   private static final ParameterType STRING = new ParameterType(String.class, 0);
   private static final int MAX_TIME_LENGTH = 40;
 
   private ParameterType(Class<?> valueClass, int scale) {
-    this(valueClass, scale, false);
+    this(valueClass, scale, false, false);
   }
 
   public static ParameterType of(Object value) {
@@ -47,6 +49,16 @@ public record ParameterType(Class<?> valueClass, int scale, boolean malformed) {
     return time == null ? STRING : new ParameterType(String.class, time.fractionDigits());
   }
 
+  /** The type from which CREATE TABLE ... SELECT derives a column. NULL counts as text. */
+  public ParameterType forColumn() {
+    Class<?> stored = isNull() ? String.class : valueClass;
+    return new ParameterType(stored, MySqlTypes.ofClass(stored).scale(), malformed, true);
+  }
+
+  public boolean nullable() {
+    return malformed || unbounded;
+  }
+
   public boolean isNull() {
     return valueClass == Void.class;
   }
@@ -59,6 +71,9 @@ public record ParameterType(Class<?> valueClass, int scale, boolean malformed) {
     return switch (type.kind()) {
       case DECIMAL -> MySqlTypes.decimal(type.length(), scale);
       case TIME, DATETIME -> MySqlTypes.temporal(type.kind(), scale);
+      case VARCHAR ->
+          unbounded ? MySqlTypes.collated(ColumnType.of(TypeKind.TEXT), type.collation()) : type;
+      case VARBINARY -> unbounded ? ColumnType.of(TypeKind.BLOB) : type;
       default -> type;
     };
   }
