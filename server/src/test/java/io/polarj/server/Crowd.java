@@ -2,7 +2,9 @@ package io.polarj.server;
 
 import io.polarj.sql.protocol.RawClient;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -72,6 +74,9 @@ enum Crowd {
   };
 
   static final int SIZE = 40;
+
+  /** The others write hundreds of megabytes, and take too long for every run. */
+  static final Set<Crowd> READING = EnumSet.range(READERS, SYSTEM_TABLES);
 
   private final String statement;
 

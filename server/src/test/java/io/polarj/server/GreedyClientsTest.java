@@ -15,8 +15,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -48,17 +50,17 @@ final class GreedyClientsTest {
 
   @Test
   void greedyClientsGetErrorsAndModestOnesContinue(@TempDir Path data) throws Exception {
-    test(data, List.of());
+    test(data, List.of(), CAMPAIGN ? EnumSet.allOf(Crowd.class) : Crowd.READING);
   }
 
   /** Each role has its own heap. The modest clients would notice the restart of one. */
   @Test
   @Tag("nightly")
   void theSameHoldsForSeparateProcesses(@TempDir Path data) throws Exception {
-    test(data, List.of("--processes"));
+    test(data, List.of("--processes"), EnumSet.allOf(Crowd.class));
   }
 
-  private void test(Path data, List<String> flags) throws Exception {
+  private void test(Path data, List<String> flags, Set<Crowd> crowds) throws Exception {
     port = TestPorts.freeBase();
     Path output = data.resolve("output");
     Process cluster = start(Files.createDirectory(data.resolve("data")), output, flags);
@@ -66,7 +68,7 @@ final class GreedyClientsTest {
       try {
         ProxiedCluster.await()
             .until(() -> !cluster.isAlive() || Files.readString(output).contains("\nready;"));
-        run(threads);
+        run(threads, crowds);
       } catch (Exception | AssertionError e) {
         throw new AssertionError(
             "seed " + SEED + "; the cluster wrote:\n" + Files.readString(output), e);
@@ -80,7 +82,9 @@ final class GreedyClientsTest {
   }
 
   private Process start(Path data, Path output, List<String> flags) throws IOException {
-    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL + "process.heap = 256M\n");
+    Files.writeString(
+        data.resolve(Settings.FILE),
+        Tool.SMALL.replace("1G", "2G").replace("256M", "1G") + "process.heap = 256M\n");
     List<String> options =
         List.of(
             "-Xmx256m",
@@ -97,7 +101,7 @@ final class GreedyClientsTest {
         .start();
   }
 
-  private void run(ExecutorService threads) throws Exception {
+  private void run(ExecutorService threads, Set<Crowd> crowds) throws Exception {
     try (RawClient root = RawClient.connect(port, "root", "")) {
       root.run("CREATE DATABASE test");
       root.run("USE test");
@@ -121,7 +125,7 @@ final class GreedyClientsTest {
           round(threads, modestWork);
           ProxiedCluster.await().until(() -> usedBytes(root) == 0);
         }
-        for (Crowd crowd : Crowd.values()) {
+        for (Crowd crowd : crowds) {
           crowd(crowd, root, threads, modestWork);
           ProxiedCluster.await().until(() -> usedBytes(root) == 0);
         }
