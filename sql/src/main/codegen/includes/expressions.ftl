@@ -362,7 +362,7 @@ SqlNode TemporalLiteral() :
     <MYSQL_TEMPORAL> { kind = token.image; pos = getPos(); }
     value = StringLiteral()
     {
-        final ColumnType type = TemporalKeywords.literal(kind, token.image);
+        final ColumnType type = TemporalKeywords.literal(kind, token.image, allowsInvalidDates());
         return SqlStdOperatorTable.CAST.createCall(pos, value, CastType.spec(type, pos));
     }
 }
@@ -380,7 +380,7 @@ SqlNode OdbcTemporalLiteral() :
         require(lexed(1).is("D") || lexed(1).is("T") || lexed(1).is("TS"));
         kind = lexed(1).is("D") ? "DATE" : lexed(1).is("T") ? "TIME" : "TIMESTAMP";
     }
-    <IDENTIFIER> value = StringLiteral() { type = TemporalKeywords.literal(kind, token.image); } <RBRACE>
+    <IDENTIFIER> value = StringLiteral() { type = TemporalKeywords.literal(kind, token.image, allowsInvalidDates()); } <RBRACE>
     { return SqlStdOperatorTable.CAST.createCall(getPos(), value, CastType.spec(type, getPos())); }
 }
 

@@ -74,7 +74,7 @@ SqlNode QueryStatement() :
 Statement ExplainStatement(List<VariableTarget> targets) :
 {
     boolean analyze = false;
-    String format = "TRADITIONAL";
+    String format = null;
     final Statement statement;
 }
 {
@@ -82,7 +82,7 @@ Statement ExplainStatement(List<VariableTarget> targets) :
     [ <ANALYZE> { analyze = true; format = "TREE"; } ]
     [ <FORMAT> <EQ> format = Word() | <EXTENDED> | <PARTITIONS> ]
     statement = RowStatement(targets)
-    { return new Statement.Explain(statement, format.toUpperCase(Locale.ROOT), analyze); }
+    { return new Statement.Explain(statement, format == null ? null : format.toUpperCase(Locale.ROOT), analyze); }
 }
 
 /** The lexer's token at an offset: 0 is the last consumed token, 1 the next one, and so on. */
@@ -139,6 +139,11 @@ JAVACODE void clause(Outline.Kind kind, Token first)
 JAVACODE Outline outline()
 {
     return ((Outline.Source) token_source).outline();
+}
+
+JAVACODE boolean allowsInvalidDates()
+{
+    return ((Outline.Source) token_source).allowsInvalidDates();
 }
 
 JAVACODE void unsupported(String what)

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mysql.cj.jdbc.JdbcConnection;
+import io.polarj.sql.protocol.TrackingClient;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.InputStream;
@@ -85,6 +86,31 @@ final class ProxyTest {
     }
     nodes.remove(primary);
     assertThat(nodes).hasSize(2);
+  }
+
+  @Test
+  void okPacketsReportTheSessionsChangesFromEveryNode() throws Exception {
+    try (TrackingClient client = new TrackingClient(cluster.proxyPort(), "shop")) {
+      client.replayScript();
+    }
+  }
+
+  @Test
+  void settingsThatChangeResultsReachTheReplicas() throws Exception {
+    String read =
+        "SELECT /*+ SET_VAR(div_precision_increment = 1) */ CONCAT_WS(' ', v, 1 / 3, @@lc_messages,"
+            + " @@eq_range_index_dive_limit, CAST('2024-02-31' AS DATE),"
+            + " HEX(AES_ENCRYPT('text', 'key', 'abcdefghijklmnop')), @@server_id <> "
+            + primary
+            + ") FROM t WHERE id IS NULL";
+    try (SqlSession session = cluster.open("mariadb", "")) {
+      session.run(
+          "SET sql_auto_is_null = ON, sql_mode = 'ALLOW_INVALID_DATES', lc_messages = 'de_DE',"
+              + " block_encryption_mode = 'aes-256-cbc', eq_range_index_dive_limit = 7",
+          "INSERT INTO t (v) VALUES ('last')");
+      assertThat(session.run(read))
+          .isEqualTo("last 0.3 de_DE 7 2024-02-31 FB937CED1A658FA7129620217C890093 1");
+    }
   }
 
   @ParameterizedTest

@@ -70,7 +70,33 @@ record ColumnClauses(StatementText text, Outline outline, boolean strict) {
       }
     }
     moveGeneration(definition);
+    if (column.type().kind() == TypeKind.TIMESTAMP && !column.nullable()) {
+      addImplicitAttributes(definition, column);
+    }
     moveChecks(definition, column.name(), names);
+  }
+
+  /** Spells out what a TIMESTAMP column has got because explicit_defaults_for_timestamp is off. */
+  private void addImplicitAttributes(Span definition, ColumnDef column) {
+    StringBuilder added = new StringBuilder();
+    int first = text.first(definition);
+    if (IntStream.range(first, text.last(definition))
+        .noneMatch(i ->
+            text.depth(i) == text.depth(first)
+                && text.at(i).is("NOT")
+                && text.at(i + 1).is("NULL"))) {
+      added.append(" NOT NULL");
+    }
+    if (column.defaultSql() != null && outline.spans(Kind.DEFAULT, definition).isEmpty()) {
+      added.append(" DEFAULT ").append(column.defaultSql());
+    }
+    if (column.onUpdateNow() && outline.spans(Kind.ON_UPDATE, definition).isEmpty()) {
+      added.append(" ON UPDATE ").append(currentTime(column.type().scale()));
+    }
+    if (!added.isEmpty()) {
+      Kind preceding = column.generated() ? Kind.GENERATION : Kind.TYPE;
+      text.insertAfter(text.last(outline.spans(preceding, definition).getLast()), added.toString());
+    }
   }
 
   /** PolarJ takes sizes and attributes for some type names that have none in MySQL. */

@@ -114,10 +114,11 @@ public final class SessionCapture implements ChangeCapture {
     }
   }
 
-  /** The others commit in steps or involve temporary tables. */
+  /** The others commit in steps, involve temporary tables or may get a generated key. */
   private boolean loggedAsWritten(Statement statement) {
     return switch (statement) {
-      case Statement.CreateTable create -> create.rows() == null;
+      case Statement.CreateTable create ->
+          create.rows() == null && !session.variable(Variables.SQL_GENERATE_INVISIBLE_PRIMARY_KEY);
       case Statement.CreateTableLike create -> !isUnlogged(create.like());
       case Statement.DropTable _ -> false;
       case Statement.Ddl _, AccountCommand.Change _, ViewCommand _, ProgramDdl _ -> true;

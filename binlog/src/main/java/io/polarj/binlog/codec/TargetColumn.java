@@ -19,12 +19,17 @@ record TargetColumn(ColumnDef column, EvalContext context) {
     return StoreConversion.exactly(value, column, context);
   }
 
-  /** A date that the calendar lacks is stored, or refused, like the same date in a statement. */
+  /** A date with a zero part is stored, or refused, like the same date in a statement. */
   Object date(DateFields fields) {
+    TypeKind kind = column.type().kind();
+    if (fields.isPastEndOfMonth() && (kind == TypeKind.DATE || kind == TypeKind.DATETIME)) {
+      StoreConversion.requireFormat(fields, context.session());
+      return kind == TypeKind.DATE ? fields.toValue().toLocalDate() : fields.toValue();
+    }
     if (!fields.isCalendarDate()) {
       return convert(PackedTemporals.format(fields));
     }
-    return column.type().kind() == TypeKind.DATE ? fields.toDate() : fields.toDateTime();
+    return kind == TypeKind.DATE ? fields.toDate() : fields.toDateTime();
   }
 
   /** The value of an ENUM's number, or of a SET's bits. */

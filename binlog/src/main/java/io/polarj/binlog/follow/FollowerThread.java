@@ -172,6 +172,9 @@ final class FollowerThread {
     session.security().user("system user@");
     session.writes().replicating(true);
     session.variables().set(Variables.SQL_MODE, SqlModes.of());
+    session.variables().set(Variables.EXPLICIT_DEFAULTS_FOR_TIMESTAMP, true);
+    session.variables().set(Variables.SQL_GENERATE_INVISIBLE_PRIMARY_KEY, false);
+    session.variables().set(Variables.SQL_REQUIRE_PRIMARY_KEY, false);
     session.variables().set(Variables.TRANSACTION_READ_ONLY, false);
     session.variables().set(Variables.TRANSACTION_ISOLATION, Isolation.READ_COMMITTED);
     return session;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class CorpusReplicatesTest {
   private static final String SLICE =
-      "(foreign-keys|load-data|partial-dates|partitions-alter|partitions-rows|temporary-tables|triggers)\\.sql";
+      "(foreign-keys|implicit-timestamps|invalid-dates|load-data|partial-dates|partitions-alter|partitions-rows|primary-key-settings|temporary-tables|triggers)\\.sql";
 
   /** PolarJ gives a foreign key an index of its own where MySQL uses a multi-valued one. */
   private static final Map<String, List<String>> KNOWN_DIFFERENCES =

@@ -41,6 +41,12 @@ public interface Binlog {
     return null;
   }
 
+  /** Like {@link #awaitPosition}, for the commits up to an LSN. */
+  @Internal
+  default BinlogFile awaitPositionAt(long lsn, Duration timeout, Runnable cancelCheck) {
+    return null;
+  }
+
   /** Where a transaction of the file begins, or -1 if the file has been removed. */
   default long offsetOf(BinlogFile file, long transaction) {
     return -1;

@@ -63,12 +63,17 @@ abstract sealed class StoredBinlog implements Binlog permits PrimaryBinlog, Repl
   public final BinlogFile awaitPosition(
       Transaction snapshot, Duration timeout, Runnable cancelCheck) {
     long lsn = snapshot == null ? Long.MAX_VALUE : ((EngineTransaction) snapshot).snapshot();
+    return awaitPositionAt(lsn, timeout, cancelCheck);
+  }
+
+  @Override
+  public final BinlogFile awaitPositionAt(long lsn, Duration timeout, Runnable cancelCheck) {
     long target = Math.min(lsn, newestCommitLsn());
     long start = System.nanoTime();
     while (enabled()) {
       List<StoredFile> files = durableFiles();
       if (!files.isEmpty() && files.getLast().endLsn() >= target) {
-        return snapshot == null ? files.getLast().file() : positionAt(files, lsn);
+        return lsn == Long.MAX_VALUE ? files.getLast().file() : positionAt(files, lsn);
       }
       Optional<String> stall = urgePublisher();
       if (System.nanoTime() - start > timeout.toNanos()) {

@@ -445,7 +445,7 @@ final class DmlBinder {
     int columns = rel.getRowType().getFieldCount();
     RowScope scope = RowScope.over(bind, null, target.from());
     if (feed.getWhere() != null) {
-      RexNode condition = new ExpressionBinder(bind, queries, scope).condition(feed.getWhere());
+      RexNode condition = new ExpressionBinder(bind, queries, scope).where(feed.getWhere());
       rel = SelectBinder.filter(rel, condition, scope);
     }
     Ordering ordering = Ordering.of(feed);

@@ -13,6 +13,7 @@ import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.program.ProgramOperator;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.session.UserLocks;
@@ -87,6 +88,26 @@ final class ExpressionBinder {
     return MySqlTypes.columnType(value.getType()).kind() == TypeKind.JSON
         ? bind.rex.truth(SqlStdOperatorTable.NOT_EQUALS, value, bind.rex.constant(0L))
         : truth(value);
+  }
+
+  /**
+   * Binds a WHERE clause. Under sql_auto_is_null, one that only tests an AUTO_INCREMENT column for
+   * NULL finds the last inserted row.
+   */
+  RexNode where(SqlNode expression) {
+    if (bind.session.variable(Variables.SQL_AUTO_IS_NULL)
+        && expression instanceof SqlCall test
+        && (test.getKind() == SqlKind.IS_NULL || "ISNULL".equals(Expressions.function(test)))
+        && test.operand(0) instanceof SqlIdentifier column) {
+      RexNode value = bind(column);
+      if (!value.getType().isNullable() && scope.isAutoIncrement(ColumnName.of(column))) {
+        return bind.rex.truth(
+            SqlStdOperatorTable.EQUALS,
+            value,
+            bind.rex.call(MySqlTypes.UNSIGNED_BIGINT, FunctionLibrary.find("LAST_INSERT_ID")));
+      }
+    }
+    return condition(expression);
   }
 
   /** Binds the value that is assigned to a column. Returns null for DEFAULT. */

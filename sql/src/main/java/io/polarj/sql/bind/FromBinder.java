@@ -192,9 +192,7 @@ final class FromBinder {
     RowScope scope = new RowScope(bind, null, view, tables, null);
     return new FromResult(
         SelectBinder.filter(
-            tables.rel(),
-            new ExpressionBinder(bind, queries, scope).condition(view.getWhere()),
-            scope),
+            tables.rel(), new ExpressionBinder(bind, queries, scope).where(view.getWhere()), scope),
         tables.sources());
   }
 

@@ -57,7 +57,7 @@ final class JoinChangeBinder {
     if (feed.getWhere() == null) {
       return from.rel();
     }
-    RexNode condition = new ExpressionBinder(bind, queries, scope).condition(feed.getWhere());
+    RexNode condition = new ExpressionBinder(bind, queries, scope).where(feed.getWhere());
     return SelectBinder.filter(from.rel(), condition, scope);
   }
 

@@ -119,6 +119,13 @@ final class RowScope {
     return from == null ? -1 : from.find(column);
   }
 
+  /** Whether the name denotes the AUTO_INCREMENT column of a base table of this query. */
+  boolean isAutoIncrement(ColumnName column) {
+    Source source = sourceOf(column);
+    return source.table() != null
+        && source.ordinal(column.name()) == source.table().def().autoIncrementColumn();
+  }
+
   Source sourceOf(ColumnName column) {
     return Source.owning(column, from.sources());
   }

@@ -62,9 +62,7 @@ final class SelectBinder {
     RelNode rel = from == null ? LogicalValues.createOneRow(bind.cluster) : from.rel();
     if (select.getWhere() != null) {
       RowScope scope = inputScope();
-      rel =
-          filter(
-              rel, new ExpressionBinder(bind, queries, scope).condition(select.getWhere()), scope);
+      rel = filter(rel, new ExpressionBinder(bind, queries, scope).where(select.getWhere()), scope);
     }
     List<Ordering.Key> orderBy = sorted ? ordering.keys() : List.of();
     output = inputScope();

@@ -40,6 +40,7 @@ final class NamedStatements implements SessionState.Part {
     switch (command) {
       case NamedCommand.Prepare prepare -> {
         prepare(prepare);
+        session.tracker().stateChanged();
         sink.ok(0, 0, "");
       }
       case NamedCommand.Execute execute ->
@@ -50,6 +51,7 @@ final class NamedStatements implements SessionState.Part {
       case NamedCommand.Deallocate deallocate -> {
         require(deallocate.name(), "DEALLOCATE PREPARE");
         remove(deallocate.name());
+        session.tracker().stateChanged();
         sink.ok(0, 0, "");
       }
     }

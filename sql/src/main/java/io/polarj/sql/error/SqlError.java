@@ -426,6 +426,24 @@ public enum SqlError implements ErrorCode {
       3238,
       "HY000",
       "KDF option size is invalid, please provide valid size < %d bytes and not NULL"),
+  UNKNOWN_TRACKED_VARIABLE(1231, "42000", "%s is not a valid system variable and will be ignored."),
+  NOT_HINT_UPDATABLE_VARIABLE(3637, "HY000", "Variable %s cannot be set using SET_VAR hint."),
+  TABLE_WITHOUT_PK(
+      3750,
+      "HY000",
+      "Unable to create or change a table without a primary key, when the system variable"
+          + " 'sql_require_primary_key' is set. Add a primary key to the table or unset this"
+          + " variable to avoid this message. Note that tables without a primary key can cause"
+          + " performance problems in row-based replication, so please consult your DBA before"
+          + " changing this setting."),
+  GIPK_COLUMN_EXISTS(
+      4108, "HY000", "Failed to generate invisible primary key. Column '%s' already exists."),
+  GIPK_FAILED_AUTOINC_COLUMN_EXISTS(
+      4109,
+      "HY000",
+      "Failed to generate invisible primary key. Auto-increment column already exists."),
+  GIPK_COLUMN_ALTER_NOT_ALLOWED(
+      4110, "HY000", "Altering generated invisible primary key column '%s' is not allowed."),
   UNKNOWN_LOCALE(1649, "HY000", "Unknown locale: '%s'"),
   INVALID_ARGUMENT_FOR_LOGARITHM(3020, "2201E", "Invalid argument for logarithm"),
   INVALID_BITWISE_OPERANDS_SIZE(

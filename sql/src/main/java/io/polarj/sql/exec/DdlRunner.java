@@ -24,6 +24,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.variable.HintedVariables;
 import io.polarj.sql.value.type.ParameterType;
 import java.util.List;
 import java.util.function.Supplier;
@@ -114,10 +115,20 @@ public final class DdlRunner {
     } else if (!ddl.temporary()) {
       session.transactions().commit();
     }
+    long temporaryVersion = session.temporaryTables().version();
     if (ddl instanceof Statement.CreateTable create && create.rows() != null) {
-      createFromQuery(session, create, parameters, sink);
-      return;
+      try (HintedVariables _ = HintedVariables.apply(session, create.rows().hints().settings())) {
+        createFromQuery(session, create, parameters, sink);
+      }
+    } else {
+      runLocked(session, ddl, sink);
     }
+    if (session.temporaryTables().version() != temporaryVersion) {
+      session.tracker().stateChanged();
+    }
+  }
+
+  private void runLocked(Session session, Statement.Ddl ddl, ResultSink sink) {
     try {
       sink.ok(DdlTarget.runLocked(ddl, session, () -> ddlExecutor(session).run(ddl)), 0, "");
     } catch (EngineException e) {

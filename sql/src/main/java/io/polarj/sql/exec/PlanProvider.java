@@ -20,6 +20,7 @@ import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.Trees;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.variable.HintedVariables;
 import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
 import java.util.Arrays;
@@ -60,9 +61,12 @@ final class PlanProvider {
       Session session, Outline outline, Statement statement, int parameterCount) {
     session.audit().binds(statement);
     long version = engine.catalog().version();
-    Binder.Description description =
-        onCurrentCatalog(
-            session, () -> binder.describe(statement, BindInputs.of(session), parameterCount));
+    Binder.Description description;
+    try (HintedVariables _ = HintEffects.setVariables(statement, session)) {
+      description =
+          onCurrentCatalog(
+              session, () -> binder.describe(statement, BindInputs.of(session), parameterCount));
+    }
     PreparedStatementPlan prepared =
         new PreparedStatementPlan(
             session.currentSchema(), outline, statement, parameterCount, description.columns());
@@ -135,6 +139,13 @@ final class PlanProvider {
   }
 
   StatementPlan create(
+      Session session, Statement statement, Supplier<BoundStatement> binding, Object[] parameters) {
+    try (HintedVariables _ = HintEffects.setVariables(statement, session)) {
+      return bindAndPlan(session, statement, binding, parameters);
+    }
+  }
+
+  private StatementPlan bindAndPlan(
       Session session, Statement statement, Supplier<BoundStatement> binding, Object[] parameters) {
     long version = engine.catalog().version();
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {

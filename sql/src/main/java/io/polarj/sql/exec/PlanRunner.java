@@ -27,6 +27,7 @@ import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.spill.RowQueue;
 import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.session.variable.HintedVariables;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -59,12 +60,17 @@ final class PlanRunner {
     StatementPlan plan = null;
     Savepoint before = null;
     Transaction transaction = null;
+    HintedVariables hinted = null;
     TemporaryUndo temporary = session.temporaryTables().undo();
     int temporaryBefore = temporary.savepoint();
     try {
       String sizeClasses = "";
       for (int attempt = 0; attempt <= PlanProvider.MAX_ATTEMPTS; ) {
         plan = source.plan(attempt > 0, sizeClasses);
+        if (hinted == null) {
+          hinted = HintedVariables.apply(session, plan.basis().hints().settings());
+          hinted.warn(session);
+        }
         session.audit().uses(plan.basis().footprint());
         if (plan.writes()) {
           requireWritable(session, plan);
@@ -112,6 +118,10 @@ final class PlanRunner {
       temporary.rollbackTo(temporaryBefore);
       undo(transaction, before);
       throw e;
+    } finally {
+      if (hinted != null) {
+        hinted.close();
+      }
     }
   }
 
@@ -122,6 +132,7 @@ final class PlanRunner {
     }
     plan.basis().hints().warn(session);
     TimeLimit.beforeRunning(session, plan);
+    TrackedActivity.record(plan, session);
     if (plan.reads() && !plan.writes()) {
       execution.allowParallelScans();
     }

@@ -16,6 +16,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.load.FileSource;
 import io.polarj.sql.exec.statement.AnalyzePlan;
 import io.polarj.sql.exec.statement.Explanation;
+import io.polarj.sql.exec.statement.HintEffects;
 import io.polarj.sql.exec.statement.InsertPlan;
 import io.polarj.sql.exec.statement.LoadPlan;
 import io.polarj.sql.exec.statement.StatementPlan;
@@ -38,6 +39,7 @@ import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.spill.RowQueue;
+import io.polarj.sql.session.variable.HintedVariables;
 import io.polarj.sql.value.type.ParameterContext;
 import java.util.List;
 import java.util.Map;
@@ -259,7 +261,10 @@ public final class SqlEngine {
     try {
       StatementPlan plan = execution.plan(true, "");
       plan.basis().hints().warn(session);
-      Explanation.send(plan, explain, sink);
+      try (HintedVariables hinted = HintEffects.setVariables(explain, session)) {
+        hinted.warn(session);
+      }
+      Explanation.send(plan, explain, session, sink);
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", server.primaryAddress());
     }

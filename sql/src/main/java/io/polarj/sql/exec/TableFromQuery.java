@@ -58,6 +58,7 @@ final class TableFromQuery {
                 !written.columns().contains(column) || written.collated().contains(column.name()))
             .map(ColumnDef::name)
             .collect(Collectors.toSet()),
+        written.definitions(),
         null,
         written.partitioning());
   }

@@ -1,11 +1,13 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.exec.statement.HintEffects;
 import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.variable.HintedVariables;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,7 +34,9 @@ final class TimeLimit {
 
   static void beforePlanning(Session session, Statement statement) {
     if (statement instanceof Statement.Query query) {
-      limit(session, query.hints().maxExecutionMillis());
+      try (HintedVariables _ = HintEffects.setVariables(query, session)) {
+        limit(session, query.hints().maxExecutionMillis());
+      }
     }
   }
 

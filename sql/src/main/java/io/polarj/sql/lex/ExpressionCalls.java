@@ -10,7 +10,17 @@ public final class ExpressionCalls {
 
   /** {@code functions} are in upper case. One with a reserved name needs no parentheses. */
   public static boolean any(String expression, Set<String> functions) {
-    List<Token> tokens = Lexer.tokens(expression, LexerOptions.DEFAULT);
+    return any(expression, LexerOptions.DEFAULT, functions);
+  }
+
+  /** For any text. One that these options cannot split into tokens may have any call. */
+  public static boolean any(String sql, LexerOptions options, Set<String> functions) {
+    List<Token> tokens;
+    try {
+      tokens = Lexer.tokens(sql, options);
+    } catch (UnterminatedException e) {
+      return true;
+    }
     return IntStream.range(0, tokens.size() - 1)
         .anyMatch(i ->
             functions.stream().anyMatch(tokens.get(i)::is)

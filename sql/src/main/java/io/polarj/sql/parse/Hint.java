@@ -15,8 +15,9 @@ import java.util.function.Predicate;
  *
  * @param name the name in upper case
  * @param block the query block that the hint names for all its arguments, or null
+ * @param tokens those between the parentheses
  */
-record Hint(String name, String block, List<Argument> arguments, String text) {
+record Hint(String name, String block, List<Argument> arguments, List<Token> tokens, String text) {
 
   /** A word, name or number. {@code block} may be null. */
   record Argument(String name, String block) {}
@@ -69,6 +70,7 @@ record Hint(String name, String block, List<Argument> arguments, String text) {
       }
     }
     String text = body.substring(tokens.getFirst().start(), tokens.getLast().end());
-    return new Hint(tokens.getFirst().upper(), block, arguments, text);
+    return new Hint(
+        tokens.getFirst().upper(), block, arguments, tokens.subList(2, tokens.size() - 1), text);
   }
 }

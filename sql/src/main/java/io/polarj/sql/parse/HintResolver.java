@@ -5,6 +5,8 @@ import io.polarj.sql.lex.HintComment;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
 import io.polarj.sql.parse.ast.AccessHint;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -44,7 +47,6 @@ final class HintResolver {
           "NO_MERGE",
           "DERIVED_CONDITION_PUSHDOWN",
           "NO_DERIVED_CONDITION_PUSHDOWN",
-          "SET_VAR",
           "RESOURCE_GROUP");
   private static final Map<String, TableHints.Strategy> STRATEGIES =
       Map.of(
@@ -71,6 +73,7 @@ final class HintResolver {
   private final Set<Subject> decided = new HashSet<>();
   private final List<StatementHints.Warning> warnings = new ArrayList<>();
   private final List<StatementHints.IndexNames> indexHints = new ArrayList<>();
+  private final List<StatementHints.Setting> settings = new ArrayList<>();
   private long maxExecutionMillis;
 
   private HintResolver(String sql, LexerOptions options, SqlNode root) {
@@ -134,7 +137,7 @@ final class HintResolver {
     comments.forEach(
         (comment, block) -> Hint.readAll(sql, comment, options, hint -> nameBlock(hint, block)));
     comments.forEach(this::applyComment);
-    return new StatementHints(warnings, indexHints, maxExecutionMillis);
+    return new StatementHints(warnings, indexHints, settings, maxExecutionMillis);
   }
 
   /**
@@ -176,6 +179,11 @@ final class HintResolver {
 
   /** Returns false if the hint is unknown or malformed. */
   private boolean applyHint(Hint hint, QueryBlock home) {
+    if (hint.name().equals("SET_VAR")) {
+      Optional<SetVarHint> parsed = SetVarHint.of(hint);
+      parsed.ifPresent(this::setVariable);
+      return parsed.isPresent();
+    }
     if (UNSUPPORTED.contains(hint.name()) || home == null) {
       warn(SqlError.NOT_SUPPORTED_YET, "the optimizer hint " + hint.text());
       return true;
@@ -194,6 +202,20 @@ final class HintResolver {
       case "SEMIJOIN", "NO_SEMIJOIN", "SUBQUERY" -> strategy(hint, block);
       default -> access(hint, block);
     };
+  }
+
+  /** The value holds for the whole statement, whichever block has the hint. */
+  private void setVariable(SetVarHint hint) {
+    SystemVariable<?> variable = VariableCatalog.find(hint.name()).orElse(null);
+    if (variable == null) {
+      warn(SqlError.HINT_UNRESOLVED_NAME, "'" + hint.name() + "'", "SET_VAR");
+    } else if (!variable.isHintable()) {
+      warn(SqlError.NOT_HINT_UPDATABLE_VARIABLE, "'" + hint.name() + "'");
+    } else if (decided.add(new Subject(null, null, "SET_VAR " + variable))) {
+      settings.add(new StatementHints.Setting(variable, hint.value()));
+    } else {
+      warn(SqlError.HINT_CONFLICT, "SET_VAR(" + variable + "=" + hint.value() + ") ");
+    }
   }
 
   private QueryBlock block(String name, QueryBlock unnamed, Hint hint) {

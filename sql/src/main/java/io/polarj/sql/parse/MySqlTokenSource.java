@@ -193,6 +193,11 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
     return outline;
   }
 
+  @Override
+  public boolean allowsInvalidDates() {
+    return modes.has(SqlMode.ALLOW_INVALID_DATES);
+  }
+
   private Token ahead(int distance) {
     return tokens.get(Math.min(index + distance, tokens.size() - 1));
   }

@@ -13,9 +13,15 @@ public final class CurrentDatabase {
   private final SessionServices services;
   private final SessionVariables variables;
   private final SessionSecurity security;
+  private final SessionTracker tracker;
   private volatile String name;
 
-  CurrentDatabase(SessionServices services, SessionVariables variables, SessionSecurity security) {
+  CurrentDatabase(
+      SessionServices services,
+      SessionVariables variables,
+      SessionSecurity security,
+      SessionTracker tracker) {
+    this.tracker = tracker;
     this.services = services;
     this.variables = variables;
     this.security = security;
@@ -34,6 +40,7 @@ public final class CurrentDatabase {
     }
     name = schema;
     refreshCollation();
+    tracker.schemaSelected();
   }
 
   /** Sets the name from transferred session state, which carries the collation separately. */

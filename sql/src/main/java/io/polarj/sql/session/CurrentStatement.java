@@ -74,6 +74,17 @@ public final class CurrentStatement {
     time = timeIsSet ? Instant.EPOCH.plusNanos(fixedSeconds.movePointRight(9).longValue()) : now;
   }
 
+  /** Like {@link #fixTime}, until the returned action runs. */
+  public Runnable overrideTime(BigDecimal fixedSeconds) {
+    Instant ownTime = time;
+    boolean wasSet = timeIsSet;
+    fixTime(fixedSeconds);
+    return () -> {
+      time = ownTime;
+      timeIsSet = wasSet;
+    };
+  }
+
   /** Whether NOW() comes from SET timestamp instead of the clock. */
   boolean timeIsSet() {
     return timeIsSet;
@@ -121,6 +132,11 @@ public final class CurrentStatement {
   /** Shows the prepared statement in place of the running EXECUTE, as MySQL does. */
   public void text(String sql) {
     text = sql;
+  }
+
+  /** The text of the innermost statement, or null between statements. */
+  public String text() {
+    return text;
   }
 
   /** Empty between statements. */

@@ -45,7 +45,7 @@ public final class Session implements EvalSettings {
   private final SessionConsistency consistency;
   private final SessionPlacement placement = new SessionPlacement(this);
   private final SessionBinlog binlog = new SessionBinlog(this);
-  private final SessionTracker tracker;
+  private final SessionTracker tracker = new SessionTracker(this);
   private final SessionAudit audit;
   private final SessionStatistics statistics = new SessionStatistics();
   private final Client client = new SessionClient(this);
@@ -67,7 +67,7 @@ public final class Session implements EvalSettings {
     this.variables =
         new SessionVariables(services.globals(), connectionId, this::changed, this::allocateState);
     this.security = new SessionSecurity(engine, variables, memory);
-    this.database = new CurrentDatabase(services, variables, security);
+    this.database = new CurrentDatabase(services, variables, security, tracker);
     this.statement = new CurrentStatement(memory, services.clock());
     this.warnings = new Warnings(variables, memory.allocate(), this::stateBytes);
     TableLocks tableLocks = new TableLocks(engine, client, memory.allocate());
@@ -76,7 +76,6 @@ public final class Session implements EvalSettings {
     this.writes = new WriteAdmission(services, readOnlyListener, security, locks);
     this.schemas = new SchemaGuard(services.sessions(), security, writes);
     this.consistency = new SessionConsistency(engine, this);
-    this.tracker = new SessionTracker(this, variables.values());
     this.temporaryTables =
         new TemporaryTables(
             engine::catalog,

@@ -48,8 +48,30 @@ public final class SessionBinlog {
     if (snapshot == null) {
       session.consistency().awaitReadable();
     }
-    Duration timeout = Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
-    return log().awaitPosition(snapshot, timeout, session.statement()::checkKilled);
+    return log().awaitPosition(snapshot, timeout(), session.statement()::checkKilled);
+  }
+
+  private Duration timeout() {
+    return Duration.ofSeconds(session.variable(Variables.INNODB_LOCK_WAIT_TIMEOUT));
+  }
+
+  /** The GTIDs of all commits that this node knows of. Empty if the log is off. */
+  GtidSet awaitExecuted() {
+    BinlogFile end = log().awaitPosition(null, timeout(), session.statement()::checkKilled);
+    return end == null ? GtidSet.EMPTY : GtidSet.ofCounts(end.executed());
+  }
+
+  /** The GTID of the last logged commit after one LSN and up to another, if there is one. */
+  GtidSet awaitLastGtid(long afterLsn, long lsn) {
+    if (afterLsn >= lsn || !logsChanges()) {
+      return GtidSet.EMPTY;
+    }
+    BinlogFile end = log().awaitPositionAt(lsn, timeout(), session.statement()::checkKilled);
+    BinlogFile start = log().awaitPositionAt(afterLsn, timeout(), session.statement()::checkKilled);
+    return end == null || start == null || end.executed().equals(start.executed())
+        ? GtidSet.EMPTY
+        : GtidSet.of(
+            new GtidSet.Source(end.source()), end.lastTransaction(), end.lastTransaction());
   }
 
   public boolean logsChanges() {

@@ -66,6 +66,19 @@ public final class SessionConsistency {
     position = engine.visiblePosition();
   }
 
+  long visibleLsn() {
+    return engine.visiblePosition().lsn();
+  }
+
+  /** Records a commit whose own LSN is unknown, given the {@link #visibleLsn} before it. */
+  void committedAfter(long beforeLsn) {
+    committed();
+    session
+        .transactions()
+        .activity()
+        .committed(new TransactionActivity.Commit(beforeLsn, position.lsn()));
+  }
+
   void statementEnded(boolean failed) {
     boolean read = waited && !failed;
     waited = false;

@@ -25,8 +25,9 @@ public final class SessionDdl {
   public long run(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
     names.forEach(name -> session.schemas().requireWritable(name.schema()));
     long start = System.nanoTime();
+    long beforeLsn = session.consistency().visibleLsn();
     long affected = runLocked(names, exclusive, ddl);
-    session.consistency().committed();
+    session.consistency().committedAfter(beforeLsn);
     RecentStatements.Execution execution =
         new RecentStatements.Execution(
             session.services().clock().wallMillis(),

@@ -12,9 +12,11 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.HeapSize;
+import io.polarj.sql.metadata.variable.Isolation;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.TransactionActivity.Commit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,6 +41,7 @@ public final class SessionTransaction {
   private final ConnectionMemory memory;
   private final Allocation locks;
   private final List<Named> savepoints = new ArrayList<>();
+  private final TransactionActivity activity = new TransactionActivity();
   private volatile Transaction current;
   private volatile boolean used;
   private boolean locksAllReads;
@@ -132,6 +135,7 @@ public final class SessionTransaction {
             ? engine.begin(isolation, readOnly)
             : engine.begin(isolation, readOnly, holder);
     current.client(client);
+    activity.began();
     characteristics = chosen;
     return current;
   }
@@ -143,6 +147,11 @@ public final class SessionTransaction {
   /** SET TRANSACTION without a scope. */
   public <T> void setForNext(SystemVariable<T> variable, T value) {
     characteristics = characteristics().with(variable, value);
+    if (value instanceof Isolation level) {
+      activity.isolation(level);
+    } else {
+      activity.readOnly((Boolean) value);
+    }
   }
 
   /** What SET TRANSACTION has chosen for the next transaction, or null. */
@@ -153,7 +162,24 @@ public final class SessionTransaction {
   public void nextCharacteristics(VariableValues chosen) {
     if (current == null) {
       characteristics = chosen;
+      activity.isolation(chosenFor(Variables.TRANSACTION_ISOLATION));
+      activity.readOnly(chosenFor(Variables.TRANSACTION_READ_ONLY));
     }
+  }
+
+  /** The transaction's value if it differs from the session's, or else null. */
+  private <T> T chosenFor(SystemVariable<T> variable) {
+    T value = characteristics().get(variable);
+    return value.equals(variables.get(variable)) ? null : value;
+  }
+
+  public TransactionActivity activity() {
+    return activity;
+  }
+
+  /** Whether START TRANSACTION or XA START has begun the open transaction. */
+  boolean explicit() {
+    return explicit;
   }
 
   boolean serializable() {
@@ -164,7 +190,12 @@ public final class SessionTransaction {
   /** Between transactions, SET SESSION overrides an earlier SET TRANSACTION. */
   public <T> void sessionValueChanged(SystemVariable<T> variable, T value) {
     if (current == null && characteristics != null) {
-      setForNext(variable, value);
+      characteristics = characteristics.with(variable, value);
+      if (variable == Variables.TRANSACTION_ISOLATION) {
+        activity.isolation(null);
+      } else if (variable == Variables.TRANSACTION_READ_ONLY) {
+        activity.readOnly(null);
+      }
     }
   }
 
@@ -186,6 +217,7 @@ public final class SessionTransaction {
     placement.beginsTransaction();
     Transaction transaction = begin();
     explicit = true;
+    activity.startedExplicitly(withSnapshot);
     if (withSnapshot) {
       transaction.openSnapshot();
       used = true;
@@ -201,6 +233,8 @@ public final class SessionTransaction {
   /** COMMIT or ROLLBACK. A chained transaction keeps the isolation level and the access mode. */
   public void complete(boolean commit, boolean chain) {
     VariableValues kept = characteristics;
+    Isolation chosenIsolation = activity.isolation();
+    Boolean chosenReadOnly = activity.readOnly();
     if (commit) {
       commit();
     } else {
@@ -208,7 +242,8 @@ public final class SessionTransaction {
     }
     if (chain) {
       characteristics = kept;
-      start(null, false);
+      activity.isolation(chosenIsolation);
+      start(chosenReadOnly, false);
     }
   }
 
@@ -324,9 +359,11 @@ public final class SessionTransaction {
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       transaction.commit();
-      if (transaction.commitLsn() != 0) {
+      long lsn = transaction.commitLsn();
+      if (lsn != 0) {
         consistency.committed();
       }
+      activity.committed(lsn == 0 ? Commit.READ_ONLY : new Commit(lsn - 1, lsn));
     }
   }
 
@@ -454,6 +491,7 @@ public final class SessionTransaction {
     used = false;
     withSnapshot = false;
     characteristics = null;
+    activity.ended();
     dropSavepointsFrom(0);
     locks.close();
     temporaryTables.undo().commit();

@@ -29,6 +29,11 @@ public final class SessionXa {
     return session.services().engine().xaBranches();
   }
 
+  /** The branch that the session works on, or null. */
+  Xid attached() {
+    return attached;
+  }
+
   public void start(Xid xid) {
     transaction.xaState().require(XaState.NONE);
     if (transaction.open() || session.locks().tablesLocked()) {
@@ -81,8 +86,9 @@ public final class SessionXa {
 
   public void commit(Xid xid, boolean onePhase) {
     if (!xid.equals(attached)) {
+      long beforeLsn = session.consistency().visibleLsn();
       completePrepared(xid, branches -> branches.commit(xid, session.client()));
-      session.consistency().committed();
+      session.consistency().committedAfter(beforeLsn);
     } else if (transaction.xaState() == XaState.ROLLBACK_ONLY) {
       release();
       throw SqlError.XA_RBDEADLOCK.with();

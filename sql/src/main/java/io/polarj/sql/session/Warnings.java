@@ -21,6 +21,10 @@ public final class Warnings {
       return new Entry("Error", error.code(), error.getMessage(), error.sqlState(), error.items());
     }
 
+    public static Entry warning(SqlException error) {
+      return new Entry("Warning", error.code(), error.getMessage(), error.sqlState(), Map.of());
+    }
+
     public long heapBytes() {
       return ENTRY_BYTES * (1 + 2L * items.size()) + HeapSize.of(message);
     }

@@ -246,7 +246,7 @@ class JoinPlansTest {
           1064 | SELECT /*+ BNL(team), BNL(team) */ 1 FROM team
           1064 | SELECT /*+ BNL('team */ 1 FROM team
           1064 | SELECT /*+ SEMIJOIN(SOMEHOW) */ 1 FROM team
-          1235 | SELECT /*+ SET_VAR(sort_buffer_size = 16M) */ 1
+          1618 | SELECT /*+ SET_VAR(sort_buffer_size = 16M) */ 1
           3125 | SELECT (SELECT /*+ MAX_EXECUTION_TIME(5) */ 1)
           3125 | UPDATE /*+ MAX_EXECUTION_TIME(5) */ team SET chief = 1 WHERE id < 0
           3126 | SELECT /*+ BNL(team) NO_BNL(team) */ 1 FROM team

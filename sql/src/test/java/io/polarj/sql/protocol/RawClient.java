@@ -63,7 +63,7 @@ public final class RawClient implements AutoCloseable {
     return connect(port, user, schema, Capabilities.LOCAL_FILES | (compressed ? COMPRESS : 0));
   }
 
-  private static RawClient connect(int port, String user, String schema, int capabilities)
+  static RawClient connect(int port, String user, String schema, int capabilities)
       throws IOException {
     RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     client.read();

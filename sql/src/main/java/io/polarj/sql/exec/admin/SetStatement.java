@@ -1,6 +1,5 @@
 package io.polarj.sql.exec.admin;
 
-import io.polarj.engine.schema.Collation;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.VariableCatalog;
@@ -49,11 +48,11 @@ final class SetStatement {
               value(persist.name(), persist.value()),
               persist.atStartOnly());
       case Assignment.Names names ->
-          connectionCollation(
+          assignments.connectionCollation(
               Collations.of(clientCharset(names.charset()), names.collation(), null));
       case Assignment.ClientCharset client -> {
         clientCharset(client.charset());
-        connectionCollation(session.variable(CharsetVariables.COLLATION_DATABASE));
+        assignments.connectionCollation(session.variable(CharsetVariables.COLLATION_DATABASE));
       }
     }
   }
@@ -98,10 +97,5 @@ final class SetStatement {
     assignments.system(CharsetVariables.CHARACTER_SET_CLIENT, VariableScope.SESSION, charset);
     assignments.system(CharsetVariables.CHARACTER_SET_RESULTS, VariableScope.SESSION, charset);
     return charset;
-  }
-
-  private void connectionCollation(Collation collation) {
-    assignments.system(
-        CharsetVariables.COLLATION_CONNECTION, VariableScope.SESSION, collation.sqlName());
   }
 }

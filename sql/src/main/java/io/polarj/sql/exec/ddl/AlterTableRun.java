@@ -67,6 +67,7 @@ final class AlterTableRun {
     TableAlteration alteration =
         new TableAlteration(old, TableOptions.collation(old, edit), clauses, session, defaults);
     ColumnMapping columns = alteration.result(new StorageOptions(store, session));
+    new PrimaryKeyPolicy(session).checkAltered(old, columns.after(), actions);
     List<ObjectName> affected = affectedTables(constraints, columns);
     definitions.blockDdl(affected, waitSeconds);
     List<Constraint> verified = constraints.apply(columns).stream().filter(this::applies).toList();

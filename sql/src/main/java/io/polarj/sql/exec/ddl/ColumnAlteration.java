@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Resolves the column clauses of one ALTER TABLE. DROP, CHANGE, MODIFY, RENAME COLUMN and ALTER
@@ -80,7 +81,14 @@ final class ColumnAlteration {
       throw SqlError.CANT_DROP_FIELD_OR_KEY.with(drop.name());
     }
     List<AlterAction.Convert> conversions = clauses.remaining(AlterAction.Convert.class);
-    return columns.stream().map(column -> converted(column, conversions)).toList();
+    List<ColumnDef> completed =
+        ImplicitTimestamps.complete(
+            columns.stream().map(Column::def).toList(), definitions, session);
+    return IntStream.range(0, columns.size())
+        .mapToObj(
+            i -> new Column(completed.get(i), columns.get(i).source(), columns.get(i).clause()))
+        .map(column -> converted(column, conversions))
+        .toList();
   }
 
   /** Empty if the old column is dropped. */

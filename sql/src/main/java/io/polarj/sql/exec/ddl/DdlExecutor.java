@@ -187,19 +187,19 @@ public final class DdlExecutor {
     return false;
   }
 
-  private void createTable(CreateTable create) {
-
-    String schema = schema(create.name());
-    Store store = Store.declared(create.temporary());
-    if (!absent(store, schema, create.name().name(), create.ifNotExists())) {
+  private void createTable(CreateTable written) {
+    String schema = schema(written.name());
+    Store store = Store.declared(written.temporary());
+    if (!absent(store, schema, written.name().name(), written.ifNotExists())) {
       return;
     }
+    CreateTable create = new PrimaryKeyPolicy(session).withGeneratedKey(written);
     if (create.columns().size() > TableDefinition.MAX_COLUMNS) {
       throw SqlError.TOO_MANY_RESULT_COLUMNS.with();
     }
     Collation collation = Collations.of(create.options(), engine.catalog().collation(schema));
     List<ColumnDef> columns =
-        create.columns().stream()
+        ImplicitTimestamps.complete(create.columns(), create.definitions(), session).stream()
             .map(column ->
                 StringColumns.resolve(
                     column, create.collated().contains(column.name()), collation, session))
@@ -218,6 +218,7 @@ public final class DdlExecutor {
                 List.of(),
                 TableOptions.withCollation(create.options(), collation),
                 create.collated(),
+                create.definitions(),
                 null,
                 null),
             schema,
@@ -230,6 +231,7 @@ public final class DdlExecutor {
   }
 
   private void create(Store store, TableDef table, List<Constraint> written) {
+    new PrimaryKeyPolicy(session).checkCreated(table);
     List<ObjectName> related = new ArrayList<>(NewConstraints.parents(written, table.schema()));
     related.addAll(store.tables(session).catalog().relatedTables(ObjectName.of(table)));
     store.tables(session).blockWriters(related, waitSeconds);

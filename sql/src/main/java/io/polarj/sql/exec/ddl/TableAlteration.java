@@ -104,6 +104,7 @@ final class TableAlteration {
             List.of(),
             TableOptions.withCollation(options, collation),
             Set.of(),
+            List.of(),
             null,
             null);
     return TableDefinition.of(create, old.schema(), session)

@@ -4,9 +4,11 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import java.util.List;
@@ -41,8 +43,15 @@ public final class Explanation {
 
   private Explanation() {}
 
-  static List<ResultColumn> columns(Statement.Explain explain) {
-    return explain.format().equals("TRADITIONAL") ? COLUMNS : DOCUMENT;
+  private static List<ResultColumn> columns(Statement.Explain explain, Session session) {
+    return format(explain, session).equals("TRADITIONAL") ? COLUMNS : DOCUMENT;
+  }
+
+  /** The format that the statement names, or else that of explain_format. */
+  private static String format(Statement.Explain explain, Session session) {
+    return explain.format() != null
+        ? explain.format()
+        : session.variable(Variables.EXPLAIN_FORMAT).replace("_STRICT", "");
   }
 
   /** The operators that read the statement's rows, or null if it reads none. */
@@ -57,8 +66,9 @@ public final class Explanation {
     };
   }
 
-  public static void send(StatementPlan plan, Statement.Explain explain, ResultSink sink) {
-    switch (explain.format()) {
+  public static void send(
+      StatementPlan plan, Statement.Explain explain, Session session, ResultSink sink) {
+    switch (format(explain, session)) {
       case "TRADITIONAL" -> {
         sink.columns(COLUMNS);
         ExplainRows.of(plan).forEach(sink::row);

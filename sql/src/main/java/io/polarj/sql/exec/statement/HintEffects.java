@@ -7,15 +7,20 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.StatementHints;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.variable.HintedVariables;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What optimizer hints do in each execution of a plan: they raise warnings and limit its time.
+ * What optimizer hints do in each execution of a plan: they raise warnings, set variables and limit
+ * its time.
  *
  * @param maxExecutionMillis 0 if max_execution_time applies
  */
-public record HintEffects(List<StatementHints.Warning> warnings, long maxExecutionMillis) {
+public record HintEffects(
+    List<StatementHints.Warning> warnings,
+    List<StatementHints.Setting> settings,
+    long maxExecutionMillis) {
 
   /** Adds a warning for each index that a hint names and its table does not have. */
   public static HintEffects of(Statement statement, TableLookup tables, Session session) {
@@ -36,7 +41,12 @@ public record HintEffects(List<StatementHints.Warning> warnings, long maxExecuti
         }
       }
     }
-    return new HintEffects(warnings, hints.maxExecutionMillis());
+    return new HintEffects(warnings, hints.settings(), hints.maxExecutionMillis());
+  }
+
+  /** Applies the statement's SET_VAR hints, for binding and planning. */
+  public static HintedVariables setVariables(Statement statement, Session session) {
+    return HintedVariables.apply(session, hints(statement).settings());
   }
 
   private static StatementHints hints(Statement statement) {

@@ -122,7 +122,9 @@ final class NewRow {
     }
     if (column == autoIncrement && (value == null || DEFAULT.equals(value))) {
       states[column] = State.AWAITS_ID;
-    } else if (value == null && hasBeforeTrigger) {
+    } else if (value == null
+        && hasBeforeTrigger
+        && !StoreConversion.storesNowForNull(definition, session)) {
       row[column] = null;
     } else if (ZERO.equals(value)) {
       row[column] = ImplicitDefault.ofNull(definition.type());

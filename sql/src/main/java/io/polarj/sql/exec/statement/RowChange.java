@@ -83,12 +83,13 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
         values[i] = row[offset + assignment.column()];
         continue;
       }
+      ColumnDef column = table.columns().get(assignment.column());
       values[i] =
           StoreConversion.toColumn(
               assignment.value().eval(row, execution),
-              hasBeforeTrigger()
-                  ? table.columns().get(assignment.column()).withNullable(true)
-                  : table.columns().get(assignment.column()),
+              hasBeforeTrigger() && !StoreConversion.storesNowForNull(column, session)
+                  ? column.withNullable(true)
+                  : column,
               session,
               rowNumber,
               adjusts);

@@ -167,7 +167,7 @@ final class DateArithmetic {
       Duration sum = ((Duration) value).plus(interval.micros(), ChronoUnit.MICROS);
       return Temporals.inRange(sum) ? sum : overflow("time", context);
     }
-    LocalDateTime start = TemporalConversion.calendarDateTime(value, context);
+    DateFields start = TemporalConversion.completeFields(value, context);
     if (start == null) {
       return null;
     }

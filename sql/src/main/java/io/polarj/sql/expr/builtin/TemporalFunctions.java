@@ -182,7 +182,7 @@ public final class TemporalFunctions {
 
   /** In STR_TO_DATE, NO_ZERO_DATE forbids a zero in any part. */
   private static boolean isAcceptable(DateFields date, EvalSettings settings) {
-    return !date.isPastEndOfMonth()
+    return TemporalConversion.hasAllowedDay(date, settings)
         && TemporalConversion.isAllowed(date, settings)
         && !((date.year() == 0 || date.hasZeroPart()) && settings.sqlMode(SqlMode.NO_ZERO_DATE));
   }
@@ -266,11 +266,12 @@ public final class TemporalFunctions {
           ? Temporals.withFraction(instant.getEpochSecond(), instant.getNano())
           : (Number) 0L;
     }
-    LocalDateTime time = TemporalConversion.calendarDateTime(value, context);
+    DateFields date = TemporalConversion.completeFields(value, context);
     return unixTimestamp(
-        time == null
+        date == null || date.isPastEndOfMonth()
             ? Instant.EPOCH
-            : Temporals.utc(time, context.settings().timeZone()).toInstant(ZoneOffset.UTC),
+            : Temporals.utc(date.toDateTime(), context.settings().timeZone())
+                .toInstant(ZoneOffset.UTC),
         context);
   }
 

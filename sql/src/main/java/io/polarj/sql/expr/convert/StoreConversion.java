@@ -16,6 +16,7 @@ import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.charset.TextCodec;
@@ -92,6 +93,14 @@ public final class StoreConversion {
         .convert(value, false);
   }
 
+  /** Whether NULL stands for the current time, because explicit_defaults_for_timestamp is off. */
+  public static boolean storesNowForNull(ColumnDef column, EvalSettings settings) {
+    return column.type().kind() == TypeKind.TIMESTAMP
+        && !column.nullable()
+        && !column.generated()
+        && !settings.variable(Variables.EXPLICIT_DEFAULTS_FOR_TIMESTAMP);
+  }
+
   /** Prepares a value from a row for the {@code toColumn} that takes no source type. */
   public static Object fromColumn(Object value, ColumnType type) {
     Object operand =
@@ -140,6 +149,10 @@ public final class StoreConversion {
     if (value == null) {
       if (column.nullable()) {
         return null;
+      }
+      if (storesNowForNull(column, session)) {
+        return Temporals.truncated(
+            LocalDateTime.ofInstant(session.statementTime(), ZoneOffset.UTC), type.scale());
       }
       if (!ignore) {
         throw SqlError.BAD_NULL.with(column.name());
@@ -437,8 +450,9 @@ public final class StoreConversion {
     TemporalParser.ParsedDate parsed = TemporalConversion.parseDate(value, session);
     if (parsed == null
         || !TemporalConversion.isAllowed(parsed.fields(), session)
+        || !TemporalConversion.hasAllowedDay(parsed.fields(), session)
         || (type.kind() == TypeKind.TIMESTAMP
-            && parsed.fields().hasZeroPart()
+            && !parsed.fields().isCalendarDate()
             && !parsed.fields().equals(DateFields.ZERO))) {
       return invalidTemporal(what, value, zero());
     }
@@ -459,13 +473,24 @@ public final class StoreConversion {
       return invalidTemporal(what, value, zero());
     }
     if (PartialDates.isPartial(time.toLocalDate())) {
-      effects
-          .get()
+      requireFormat(parsed.fields(), effects.get());
+    }
+    return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
+  }
+
+  /** Throws unless the database's format level can store this date, which the calendar lacks. */
+  public static void requireFormat(DateFields date, Session session) {
+    if (date.isPastEndOfMonth()) {
+      session
+          .services()
+          .engine()
+          .requireFormat(FormatLevel.V0_5, "storing a day that its month lacks");
+    } else {
+      session
           .services()
           .engine()
           .requireFormat(FormatLevel.V0_3, "storing a date with a zero month or day");
     }
-    return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
   }
 
   private Object timestamp(LocalDateTime utc, Object value) {

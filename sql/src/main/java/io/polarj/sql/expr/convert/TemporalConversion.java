@@ -43,7 +43,16 @@ public final class TemporalConversion {
           case Number number -> TemporalParser.date(Values.decimal(number));
           default -> TemporalParser.date(Values.toText(value));
         };
-    return parsed == null ? null : normalized(parsed, settings);
+    if (parsed == null
+        || (!Comparison.isTemporal(value) && !hasAllowedDay(parsed.fields(), settings))) {
+      return null;
+    }
+    return normalized(parsed, settings);
+  }
+
+  /** Whether the month has the day, or ALLOW_INVALID_DATES is on. */
+  public static boolean hasAllowedDay(DateFields fields, EvalSettings settings) {
+    return !fields.isPastEndOfMonth() || settings.sqlMode(SqlMode.ALLOW_INVALID_DATES);
   }
 
   private static ParsedDate exactly(LocalDateTime time, boolean hasTime) {
@@ -52,10 +61,12 @@ public final class TemporalConversion {
 
   private static ParsedDate normalized(ParsedDate parsed, EvalSettings settings) {
     DateFields fields = parsed.fields();
-    if (!fields.isCalendarDate()) {
-      return parsed.offset() != null || fields.isPastEndOfMonth() ? null : parsed;
+    if (fields.hasZeroPart()) {
+      return parsed.offset() != null ? null : parsed;
     }
-    if (parsed.offset() == null && fields.time().get(ChronoField.NANO_OF_SECOND) % 1000 == 0) {
+    if (parsed.offset() == null
+        && (fields.isPastEndOfMonth()
+            || fields.time().get(ChronoField.NANO_OF_SECOND) % 1000 == 0)) {
       return parsed;
     }
     LocalDateTime time = (LocalDateTime) rounded(fields.toDateTime(), 6, settings);
@@ -80,9 +91,12 @@ public final class TemporalConversion {
           case Number number -> TemporalParser.time(Values.decimal(number));
           default -> TemporalParser.time(Values.toText(value));
         };
-    return parsed == null || parsed.date() == null
-        ? parsed
-        : ParsedTime.of(normalized(parsed.date(), settings));
+    if (parsed == null || parsed.date() == null) {
+      return parsed;
+    }
+    return Comparison.isTemporal(value) || !parsed.date().fields().isPastEndOfMonth()
+        ? ParsedTime.of(normalized(parsed.date(), settings))
+        : null;
   }
 
   /** Whether NO_ZERO_DATE and NO_ZERO_IN_DATE permit the date. */
@@ -111,13 +125,19 @@ public final class TemporalConversion {
     return parsed.fields();
   }
 
-  /** A date to compute with: neither its month nor its day is zero. */
+  /** A date to compute with. Days past the end of its month count into the next month. */
   public static LocalDateTime calendarDateTime(Object value, EvalContext context) {
+    DateFields fields = completeFields(value, context);
+    return fields == null ? null : fields.toDateTime();
+  }
+
+  /** A date of which neither the month nor the day is zero. */
+  public static DateFields completeFields(Object value, EvalContext context) {
     DateFields fields = fields(value, context);
     if (fields != null && fields.hasZeroPart() && !Comparison.isTemporal(value)) {
       warnInvalid(value, context);
     }
-    return fields == null || fields.hasZeroPart() ? null : fields.toDateTime();
+    return fields == null || fields.hasZeroPart() ? null : fields;
   }
 
   /** The result of a CAST: any date that sql_mode permits. */

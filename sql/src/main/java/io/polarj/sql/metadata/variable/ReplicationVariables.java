@@ -4,7 +4,6 @@ import static io.polarj.sql.metadata.variable.SystemVariable.implemented;
 import static io.polarj.sql.metadata.variable.VariableScope.BOTH;
 import static io.polarj.sql.metadata.variable.VariableScope.GLOBAL;
 import static io.polarj.sql.metadata.variable.VariableScope.SESSION;
-import static io.polarj.sql.metadata.variable.VariableTypes.BOOLEAN;
 import static io.polarj.sql.metadata.variable.VariableTypes.SECONDS;
 import static io.polarj.sql.metadata.variable.VariableTypes.TEXT;
 import static io.polarj.sql.metadata.variable.VariableTypes.integer;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The system variables for read consistency, session tracking, and DDL and purge with replicas. */
+/** The system variables for read consistency, and for DDL and purge with replicas. */
 public final class ReplicationVariables {
   /** Which commits a read on a replica must see. */
   public enum Consistency {
@@ -54,17 +53,6 @@ public final class ReplicationVariables {
       declare(
           implemented(
               "polarj_commit_position", SESSION, ReplicationVariables::position, LogPosition.NONE));
-  public static final SystemVariable<Boolean> TRACK_SCHEMA =
-      declare(implemented("session_track_schema", BOTH, BOOLEAN, true));
-  public static final SystemVariable<String> TRACK_SYSTEM_VARIABLES =
-      declare(
-          implemented(
-              "session_track_system_variables",
-              BOTH,
-              TEXT,
-              "time_zone,autocommit,character_set_client,character_set_results,"
-                  + "character_set_connection,polarj_commit_position"));
-
   private static final SystemVariable<String> DDL_REPLICA_POLICY =
       declare(
           implemented(

@@ -19,8 +19,7 @@ public record SqlModes(long bits) {
   static final VariableType<SqlModes> TYPE = (variable, given, onClamp) -> parse(variable, given);
 
   /** Flags that would change results and are not implemented. SET refuses them. */
-  private static final List<SqlMode> UNSUPPORTED =
-      List.of(SqlMode.ALLOW_INVALID_DATES, SqlMode.PAD_CHAR_TO_FULL_LENGTH);
+  private static final List<SqlMode> UNSUPPORTED = List.of(SqlMode.PAD_CHAR_TO_FULL_LENGTH);
 
   /** The given flags and those that they imply. */
   public static SqlModes of(SqlMode... flags) {

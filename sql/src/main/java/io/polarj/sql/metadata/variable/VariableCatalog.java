@@ -30,6 +30,7 @@ public final class VariableCatalog {
               RetentionVariables.ALL,
               SlowLogVariables.ALL,
               TableVariables.ALL,
+              TrackingVariables.ALL,
               ServerFacts.ALL,
               CompatibilityVariables.FACTS,
               UnusedVariables.ALL)

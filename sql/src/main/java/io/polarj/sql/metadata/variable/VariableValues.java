@@ -1,5 +1,6 @@
 package io.polarj.sql.metadata.variable;
 
+import com.google.common.collect.Sets;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ public final class VariableValues {
   /** Returns a copy without the changes that led from one snapshot to another. */
   public VariableValues reverting(VariableValues before, VariableValues after) {
     VariableValues reverted = this;
-    for (SystemVariable<?> variable : VariableCatalog.all()) {
+    for (SystemVariable<?> variable : Sets.union(before.changed.keySet(), after.changed.keySet())) {
       if (!Objects.equals(before.get(variable), after.get(variable))) {
         reverted = reverted.withValueOf(before, variable);
       }

@@ -53,10 +53,27 @@ public final class Variables {
   public static final SystemVariable<String> DEFAULT_STORAGE_ENGINE =
       declare(implemented("default_storage_engine", BOTH, VariableTypes.ENGINE, "InnoDB"));
 
+  public static final SystemVariable<Boolean> EXPLICIT_DEFAULTS_FOR_TIMESTAMP =
+      declare(implemented("explicit_defaults_for_timestamp", BOTH, BOOLEAN, true).newValues());
+  public static final SystemVariable<Boolean> SQL_REQUIRE_PRIMARY_KEY =
+      declare(
+          implemented("sql_require_primary_key", BOTH, BOOLEAN, false)
+              .hintable()
+              .restricted()
+              .newValues());
+  public static final SystemVariable<Boolean> SQL_GENERATE_INVISIBLE_PRIMARY_KEY =
+      declare(
+          implemented("sql_generate_invisible_primary_key", BOTH, BOOLEAN, false)
+              .restricted()
+              .newValues());
+
   // Expressions
   public static final SystemVariable<SqlModes> SQL_MODE =
       declare(
-          implemented("sql_mode", BOTH, SqlModes.TYPE, SqlModes.DEFAULT).hintable().inPlanKey());
+          implemented("sql_mode", BOTH, SqlModes.TYPE, SqlModes.DEFAULT)
+              .hintable()
+              .inPlanKey()
+              .newValues(modes -> modes.has(SqlMode.ALLOW_INVALID_DATES)));
   public static final SystemVariable<NamedZone> TIME_ZONE =
       declare(implemented("time_zone", BOTH, NamedZone.TYPE, NamedZone.SYSTEM).hintable());
   public static final SystemVariable<BigDecimal> TIMESTAMP =
@@ -101,6 +118,17 @@ public final class Variables {
           implemented("max_join_size", BOTH, atLeast(1), Long.MAX_VALUE)
               .hintable()
               .alsoSets((values, rows) -> values.with(SQL_BIG_SELECTS, rows == Long.MAX_VALUE)));
+  public static final SystemVariable<Boolean> SQL_AUTO_IS_NULL =
+      declare(
+          implemented("sql_auto_is_null", BOTH, BOOLEAN, false).hintable().inPlanKey().newValues());
+  public static final SystemVariable<String> EXPLAIN_FORMAT =
+      declare(
+          implemented(
+                  "explain_format",
+                  BOTH,
+                  oneOf(List.of("TRADITIONAL", "TRADITIONAL_STRICT", "TREE", "JSON")),
+                  "TRADITIONAL")
+              .newValues());
   public static final SystemVariable<Boolean> SQL_QUOTE_SHOW_CREATE =
       declare(implemented("sql_quote_show_create", BOTH, BOOLEAN, true));
 

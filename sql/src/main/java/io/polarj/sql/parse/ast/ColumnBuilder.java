@@ -194,6 +194,12 @@ public final class ColumnBuilder {
             generation,
             invisible);
     return new PutColumn(
-        replaced, column, collated, (explicitNull || nothing) && !autoIncrement, indexes, place);
+        replaced,
+        column,
+        collated,
+        (explicitNull || nothing) && !autoIncrement,
+        explicitNull,
+        indexes,
+        place);
   }
 }

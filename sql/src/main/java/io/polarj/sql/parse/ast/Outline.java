@@ -15,6 +15,9 @@ public final class Outline {
   /** Gives the generated parser the outline of its statement. */
   public interface Source {
     Outline outline();
+
+    /** Whether sql_mode has ALLOW_INVALID_DATES. */
+    boolean allowsInvalidDates();
   }
 
   /** Offsets in the text. The end is exclusive. */

@@ -118,7 +118,8 @@ public sealed interface Statement {
   /**
    * CREATE TABLE. Primary-key columns in {@code columns} are as written, so they may still be
    * nullable. {@code rows} is null without SELECT. {@code collated} lists the columns with an
-   * explicit collation; the others inherit the table's.
+   * explicit collation; the others inherit the table's. {@code definitions} are the columns that
+   * the statement itself defines.
    */
   record CreateTable(
       TableName name,
@@ -129,6 +130,7 @@ public sealed interface Statement {
       List<Constraint> constraints,
       Map<String, String> options,
       Set<String> collated,
+      List<AlterAction.PutColumn> definitions,
       Rows rows,
       PartitionClause partitioning)
       implements Ddl {
@@ -143,6 +145,7 @@ public sealed interface Statement {
           constraints,
           options,
           collated,
+          definitions,
           newRows,
           partitioning);
     }
@@ -157,6 +160,7 @@ public sealed interface Statement {
           constraints,
           options,
           collated,
+          definitions,
           rows,
           clause);
     }
@@ -179,6 +183,7 @@ public sealed interface Statement {
               new ArrayList<>(),
               options,
               new HashSet<>(),
+              new ArrayList<>(),
               rows,
               null);
       elements.forEach(table::add);
@@ -189,6 +194,7 @@ public sealed interface Statement {
       switch (element) {
         case AlterAction.PutColumn put -> {
           columns.add(put.column());
+          definitions.add(put);
           indexes.addAll(put.indexes());
           if (put.collationGiven()) {
             collated.add(put.column().name());
@@ -243,13 +249,14 @@ public sealed interface Statement {
      * ADD COLUMN (if {@code replaced} is null), MODIFY or CHANGE. A null {@code place} appends a
      * new column and leaves an existing one in position. Unless {@code collationGiven} is set, a
      * character column inherits the table's collation. {@code explicitNull} is set if the
-     * definition contains NULL or DEFAULT NULL.
+     * definition contains NULL or DEFAULT NULL, and {@code nullAttribute} only for the former.
      */
     record PutColumn(
         String replaced,
         ColumnDef column,
         boolean collationGiven,
         boolean explicitNull,
+        boolean nullAttribute,
         List<IndexSpec> indexes,
         Place place)
         implements AlterAction {}

@@ -1,6 +1,7 @@
 package io.polarj.sql.parse.ast;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.SystemVariable;
 import java.util.List;
 
 /**
@@ -8,11 +9,17 @@ import java.util.List;
  *
  * @param warnings the hints that have no effect
  * @param indexHints the index-level hints, whose names only the catalog can confirm
+ * @param settings the valid SET_VAR hints, whose values are still to be checked
  * @param maxExecutionMillis the value of MAX_EXECUTION_TIME, or 0
  */
 public record StatementHints(
-    List<Warning> warnings, List<IndexNames> indexHints, long maxExecutionMillis) {
-  public static final StatementHints NONE = new StatementHints(List.of(), List.of(), 0);
+    List<Warning> warnings,
+    List<IndexNames> indexHints,
+    List<Setting> settings,
+    long maxExecutionMillis) {
+  public static final StatementHints NONE = new StatementHints(List.of(), List.of(), List.of(), 0);
+
+  public record Setting(SystemVariable<?> variable, Object value) {}
 
   public record Warning(SqlError error, List<String> arguments) {}
 

@@ -9,6 +9,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.operator.KeyPlan;
+import io.polarj.sql.value.temporal.DateFields;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -27,6 +28,9 @@ import java.util.regex.Pattern;
 public final class LevelPruning {
   /** An integer range up to this size is hashed value by value, however few the partitions are. */
   private static final int MIN_LISTED_VALUES = 32;
+
+  /** The days by which February 31 lies past the end of its month. */
+  private static final int MAX_EXCESS_DAYS = 3;
 
   /** The canonical text of the expressions that never decrease as their column grows. */
   private static final Pattern MONOTONIC =
@@ -142,7 +146,9 @@ public final class LevelPruning {
     if (inclusive) {
       return value;
     }
-    boolean calendar = context.settings().sqlMode(SqlMode.NO_ZERO_IN_DATE);
+    boolean calendar =
+        context.settings().sqlMode(SqlMode.NO_ZERO_IN_DATE)
+            && !context.settings().sqlMode(SqlMode.ALLOW_INVALID_DATES);
     return switch (value) {
       case Long number
           when number > Long.MIN_VALUE
@@ -172,19 +178,38 @@ public final class LevelPruning {
 
   private void addBetween(
       Object low, Object high, boolean withinMonth, BitSet partitions, EvalContext context) {
-    Object[] from = result(low, context);
-    Object[] to = result(high, context);
+    // TO_DAYS counts February 31 as a day of March, and so does not keep the order of such dates.
+    boolean countsDays = function.method().expression().startsWith("to_");
+    Object[] from = countsDays && isPastEndOfMonth(low) ? null : result(low, context);
+    Object[] to =
+        result(
+            countsDays && context.settings().sqlMode(SqlMode.ALLOW_INVALID_DATES)
+                ? afterInvalidDates(high)
+                : high,
+            context);
     function.addOverlapping(
         new KeyRange(from == null ? new Object[1] : from, from != null, to, true), partitions);
     // A function of a zero date can be NULL or 0. That of a date with a zero day can be NULL.
-    if (MySqlTypes.hasDate(firstType)
-        && !withinMonth
-        && (from == null || function.method().expression().startsWith("to_"))) {
+    if (MySqlTypes.hasDate(firstType) && !withinMonth && (from == null || countsDays)) {
       int partition = function.partitionOf(new Object[1]);
       if (partition != PartitionFunction.NONE) {
         partitions.set(partition);
       }
     }
+  }
+
+  private static boolean isPastEndOfMonth(Object end) {
+    return end instanceof Temporal date
+        && DateFields.of(LocalDate.from(date).atStartOfDay()).isPastEndOfMonth();
+  }
+
+  /** A date that has at least the day number of every date up to this one, valid or not. */
+  private static Object afterInvalidDates(Object end) {
+    return switch (end) {
+      case LocalDate date when isOrdinary(date) -> date.plusDays(MAX_EXCESS_DAYS);
+      case LocalDateTime time when isOrdinary(time.toLocalDate()) -> time.plusDays(MAX_EXCESS_DAYS);
+      case null, default -> null;
+    };
   }
 
   /** The function's value at an end, or null if it sets no limit. */

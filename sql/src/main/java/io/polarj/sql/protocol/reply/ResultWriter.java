@@ -2,6 +2,7 @@ package io.polarj.sql.protocol.reply;
 
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.TransactionActivity;
 import io.polarj.sql.session.monitor.StatusCounter;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
@@ -38,6 +39,7 @@ public final class ResultWriter implements ResultSink {
   @Override
   public void columns(List<ResultColumn> resultColumns) {
     columns = resultColumns;
+    session.transactions().activity().record(TransactionActivity.Event.RESULT_SET);
     reply.out().begin().writeLengthEncoded(resultColumns.size()).end();
     for (ResultColumn column : resultColumns) {
       reply.column(session, column);

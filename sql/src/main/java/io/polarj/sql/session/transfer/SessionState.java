@@ -92,7 +92,7 @@ public final class SessionState {
           remember(change.key(), change.value());
           restore(change.key());
         });
-    var _ = session.tracker().takeChanges(); // The other nodes have told the client.
+    session.tracker().discardChanges(); // The other nodes have told the client.
   }
 
   private void remember(StateKey key, byte[] value) {
@@ -146,6 +146,7 @@ public final class SessionState {
         restore(key);
       }
     }
+    session.tracker().discardChanges();
   }
 
   private List<StateKey> takeDirty() {

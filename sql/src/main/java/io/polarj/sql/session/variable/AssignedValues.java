@@ -7,16 +7,20 @@ import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.SystemVariable.Support;
+import io.polarj.sql.metadata.variable.TrackingVariables;
+import io.polarj.sql.metadata.variable.VariableCatalog;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Warnings;
 import io.polarj.sql.value.temporal.PointInTime;
 import java.time.ZoneId;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Validates and parses the values that a client gives to system variables. */
 @NullMarked
-record AssignedValues(Session session) {
+record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
   /** Bounds the text that a session keeps in a system variable. */
   private static final int MAX_TEXT_LENGTH = 16_384;
 
@@ -62,15 +66,19 @@ record AssignedValues(Session session) {
     if (!Objects.equals(value, variable.initial())) {
       checkEffect(variable, value);
     }
+    if (variable == TrackingVariables.SYSTEM_VARIABLES) {
+      TrackingVariables.names((String) value).stream()
+          .filter(name -> !name.equals(TrackingVariables.EVERY_VARIABLE))
+          .filter(name -> VariableCatalog.find(name).isEmpty())
+          .forEach(name -> warn(SqlError.UNKNOWN_TRACKED_VARIABLE, name));
+    }
     return value;
   }
 
   /** The proxy could move the session to a node of release 0.4, which would ignore the value. */
   private <T> void checkEffect(SystemVariable<T> variable, T value) {
     if (variable.support() == Support.HARMLESS) {
-      session
-          .warnings()
-          .warn(SqlError.OPTION_IGNORED, variable, "the variable has no effect in PolarJ");
+      warn(SqlError.OPTION_IGNORED, variable, "the variable has no effect in PolarJ");
     } else if (variable.support() == Support.IMPLEMENTED && variable.isNew(value)) {
       session
           .services()
@@ -83,7 +91,11 @@ record AssignedValues(Session session) {
     if (session.sqlMode(SqlMode.STRICT_ALL_TABLES)) {
       throw SqlError.WRONG_VALUE_FOR_VAR.with(variable, given);
     }
-    session.warnings().warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
+    warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
+  }
+
+  private void warn(SqlError error, Object... arguments) {
+    warnings.accept(Warnings.Entry.warning(error.with(arguments)));
   }
 
   /** NULL is refused: an unset user variable would otherwise select the present. */

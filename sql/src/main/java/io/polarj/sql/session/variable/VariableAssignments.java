@@ -1,9 +1,11 @@
 package io.polarj.sql.session.variable;
 
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.BinlogVariables;
+import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -33,7 +35,7 @@ public final class VariableAssignments implements AutoCloseable {
 
   public VariableAssignments(Session session) {
     this.session = session;
-    this.values = new AssignedValues(session);
+    this.values = new AssignedValues(session, session.warnings()::add);
     this.globals = new GlobalAssignments(session);
   }
 
@@ -41,6 +43,7 @@ public final class VariableAssignments implements AutoCloseable {
     SessionVariables.Counted counted = session.variables().count(name, value);
     unassigned.add(counted.allocation());
     changes.add(() -> session.variables().assign(counted));
+    changes.add(session.tracker()::stateChanged);
   }
 
   /** Adds an assignment. {@link VariableScope#BOTH} stands for {@code @@name} without a scope. */
@@ -70,6 +73,14 @@ public final class VariableAssignments implements AutoCloseable {
       globals.set(variable, value);
     }
     globals.persist(variable, value, atStartOnly);
+  }
+
+  /** Adds the collation of SET NAMES or SET CHARACTER SET. Tracking names its character set. */
+  public void connectionCollation(Collation collation) {
+    changes.add(() -> {
+      session.variables().set(CharsetVariables.COLLATION_CONNECTION, collation);
+      session.tracker().assigned(CharsetVariables.CHARACTER_SET_CONNECTION);
+    });
   }
 
   public void apply() {
@@ -139,6 +150,7 @@ public final class VariableAssignments implements AutoCloseable {
     changes.add(() -> {
       session.variables().set(variable, value);
       session.transactions().sessionValueChanged(variable, value);
+      session.tracker().assigned(variable);
     });
   }
 }

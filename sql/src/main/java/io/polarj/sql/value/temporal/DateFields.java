@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Month;
 import java.time.Year;
+import java.time.YearMonth;
 
 /**
  * A date and time as separate fields. Unlike a {@code LocalDateTime}, it can have a zero month or
@@ -64,6 +65,15 @@ public record DateFields(int year, int month, int day, LocalTime time) {
 
   public LocalDateTime toDateTime() {
     return toDate().atTime(time);
+  }
+
+  /** Keeps the day if the other month has it, even if this month does not. */
+  public LocalDateTime plusMonths(long months) {
+    if (months == 0 || isCalendarDate()) {
+      return toDateTime().plusMonths(months);
+    }
+    YearMonth target = YearMonth.of(year, month).plusMonths(months);
+    return target.atDay(Math.min(day, target.lengthOfMonth())).atTime(time);
   }
 
   /** The date as the number YYYYMMDD. */

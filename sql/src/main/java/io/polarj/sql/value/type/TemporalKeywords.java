@@ -11,7 +11,7 @@ public final class TemporalKeywords {
   private TemporalKeywords() {}
 
   /** The type of {@code DATE 'text'} and the like. Throws error 1525 if the text is invalid. */
-  public static ColumnType literal(String word, String text) {
+  public static ColumnType literal(String word, String text, boolean allowsInvalidDates) {
     if (word.equalsIgnoreCase("TIME")) {
       TemporalParser.ParsedTime time = TemporalParser.time(text);
       if (time == null
@@ -26,7 +26,7 @@ public final class TemporalKeywords {
     TemporalParser.ParsedDate date = TemporalParser.date(text);
     if (date == null
         || date.truncated()
-        || date.fields().isPastEndOfMonth()
+        || (date.fields().isPastEndOfMonth() && !allowsInvalidDates)
         || date.hasTime() != (kind == TypeKind.DATETIME)) {
       throw SqlError.WRONG_TEMPORAL_VALUE.with(kind, text);
     }

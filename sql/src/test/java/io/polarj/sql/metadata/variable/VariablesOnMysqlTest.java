@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.reference.PrivateMysql;
 import io.polarj.sql.protocol.ServerFixture;
+import io.polarj.sql.protocol.TrackingClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares every system variable with MySQL 8.4: its scope, its values and its use in SET_VAR. */
+/**
+ * Compares every system variable with MySQL 8.4: its scope, its values and its use in SET_VAR. Also
+ * confirms the answers of the script for session tracking.
+ */
 @Tag("system")
 @Tag("nightly")
 @NullMarked
@@ -52,6 +56,9 @@ class VariablesOnMysqlTest {
       assertThat(names).hasSizeGreaterThan(600).isSubsetOf(names(own));
       for (String name : names) {
         compare(reference, own, name);
+      }
+      try (TrackingClient client = new TrackingClient(mysql.port(), "mysql")) {
+        client.replayScript();
       }
     }
     assertThat(differences).isEmpty();

@@ -1,0 +1,75 @@
+package io.polarj.sql.dispatch;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.platform.FormatLevel;
+import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.ViewCommand;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps the variables and the AES arguments that release 0.4 lacks out of stored definitions, until
+ * an upgrade can no longer be rolled back.
+ */
+@NullMarked
+final class StoredSettings {
+  /** The commas within one pair of parentheses. */
+  private record Arguments(boolean ofAes, int commas) {}
+
+  private StoredSettings() {}
+
+  static void requireFormat(Statement statement, Outline outline, Engine engine) {
+    boolean stores =
+        statement instanceof Statement.Ddl
+            || statement instanceof ViewCommand
+            || statement instanceof ProgramDdl;
+    if (stores && !engine.formatLevel().atLeast(FormatLevel.V0_5)) {
+      List<Token> tokens = Lexer.tokens(outline.text(), outline.lexerOptions());
+      checkAesCalls(tokens, engine);
+      if (statement instanceof ProgramDdl) {
+        checkVariables(tokens, engine);
+      }
+    }
+  }
+
+  private static void checkVariables(List<Token> tokens, Engine engine) {
+    for (int i = 0; i < tokens.size() - 1; i++) {
+      Token token = tokens.get(i);
+      boolean assigned = tokens.get(i + 1).isOperator("=") || tokens.get(i + 1).isOperator(":=");
+      if (token.kind() == TokenKind.SYSTEM_VARIABLE || (token.isName() && assigned)) {
+        VariableCatalog.find(token.text().substring(token.text().indexOf('.') + 1))
+            .filter(SystemVariable::isNew)
+            .ifPresent(variable ->
+                engine.requireFormat(FormatLevel.V0_5, "A stored program that uses " + variable));
+      }
+    }
+  }
+
+  private static void checkAesCalls(List<Token> tokens, Engine engine) {
+    Deque<Arguments> open = new ArrayDeque<>();
+    for (int i = 1; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      if (token.isOperator("(")) {
+        Token name = tokens.get(i - 1);
+        open.push(new Arguments(name.is("AES_ENCRYPT") || name.is("AES_DECRYPT"), 0));
+      } else if (token.isOperator(")")) {
+        open.poll();
+      } else if (token.isOperator(",") && !open.isEmpty()) {
+        Arguments call = open.pop();
+        if (call.ofAes() && call.commas() > 0) {
+          engine.requireFormat(FormatLevel.V0_5, "A stored call of AES with a vector");
+        }
+        open.push(new Arguments(call.ofAes(), call.commas() + 1));
+      }
+    }
+  }
+}
