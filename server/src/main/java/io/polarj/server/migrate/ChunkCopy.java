@@ -37,6 +37,7 @@ final class ChunkCopy {
   }
 
   void run(Client source) {
+    target.allowInvalidDates();
     String values =
         columns.stream()
             .map(column ->

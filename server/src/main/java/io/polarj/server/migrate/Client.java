@@ -47,7 +47,11 @@ final class Client implements AutoCloseable {
               + " = 0");
       // The server's global values are meant for the application.
       execute("SET sql_safe_updates = 0, sql_big_selects = 1, completion_type = NO_CHAIN");
-      if (source && !isMariadb()) {
+      if (!source && !isMariadb()) {
+        execute(
+            "SET sql_auto_is_null = 0, explicit_defaults_for_timestamp = 1,"
+                + " sql_require_primary_key = 0, sql_generate_invisible_primary_key = 0");
+      } else if (source && !isMariadb()) {
         execute(
             "SET sql_auto_is_null = 0 /*!80003 , information_schema_stats_expiry = 0 */"
                 + " /*!80030 , show_gipk_in_create_table_and_information_schema = 1 */");
@@ -170,6 +174,11 @@ final class Client implements AutoCloseable {
       }
       return null;
     });
+  }
+
+  /** PolarJ refuses the mode during an upgrade from release 0.4, and then each such date. */
+  void allowInvalidDates() {
+    var _ = refusal("SET sql_mode = CONCAT(@@sql_mode, ',ALLOW_INVALID_DATES')");
   }
 
   /** Runs LOAD DATA LOCAL and returns the number of stored rows. */

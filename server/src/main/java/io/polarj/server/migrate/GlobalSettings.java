@@ -20,12 +20,14 @@ final class GlobalSettings {
           "auto_increment_increment",
           "auto_increment_offset",
           "autocommit",
+          "block_encryption_mode",
           "character_set_server",
           "collation_server",
           "completion_type",
           "default_week_format",
           "div_precision_increment",
           "event_scheduler",
+          "explicit_defaults_for_timestamp",
           "foreign_key_checks",
           "group_concat_max_len",
           "innodb_ft_enable_stopword",
@@ -38,7 +40,10 @@ final class GlobalSettings {
           "max_user_connections",
           "require_secure_transport",
           "restrict_fk_on_non_standard_key",
+          "sql_auto_is_null",
+          "sql_generate_invisible_primary_key",
           "sql_notes",
+          "sql_require_primary_key",
           "sql_safe_updates",
           "sql_select_limit",
           "transaction_isolation",
@@ -60,12 +65,10 @@ final class GlobalSettings {
   private static final List<String> FIXED =
       List.of(
           "automatic_sp_privileges",
-          "block_encryption_mode",
           "check_proxy_users",
           "default_collation_for_utf8mb4",
           "default_password_lifetime",
           "default_table_encryption",
-          "explicit_defaults_for_timestamp",
           "init_connect",
           "innodb_autoinc_lock_mode",
           "innodb_ft_max_token_size",
@@ -82,9 +85,6 @@ final class GlobalSettings {
           "password_history",
           "password_require_current",
           "password_reuse_interval",
-          "sql_auto_is_null",
-          "sql_generate_invisible_primary_key",
-          "sql_require_primary_key",
           "xa_detach_on_prepare");
 
   private static final Map<String, String> MARIADB_NAMES =

@@ -143,6 +143,7 @@ record ValueChecks(Client source, Client target, SourceTable table, Findings fin
             .formatted(Client.name(column.name()), table.qualifiedName());
     for (String value : source.column(query)) {
       target.execute("SET sql_mode = 'STRICT_ALL_TABLES'");
+      target.allowInvalidDates();
       target.execute(
           "CREATE TEMPORARY TABLE "
               + Client.name(table.database())

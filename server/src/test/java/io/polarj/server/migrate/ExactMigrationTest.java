@@ -248,6 +248,25 @@ class ExactMigrationTest {
   }
 
   @Test
+  void invalidDatesAreCopiedAndReplicated() {
+    int source = mysql.port();
+    String mode = "SET sql_mode = 'ALLOW_INVALID_DATES'";
+    run(
+        source,
+        mode,
+        "CREATE TABLE d.t (d DATE PRIMARY KEY, t DATETIME(3))",
+        "INSERT INTO d.t VALUES ('2023-02-30', '2024-04-31 01:02:03.456'), ('2023-03-01', NULL)");
+    copy(source).done();
+    run(
+        source,
+        mode,
+        "INSERT INTO d.t VALUES ('2023-02-31', '2023-02-29')",
+        "UPDATE d.t SET t = '2023-06-31' WHERE d = '2023-02-30'");
+    migrate(port, "verify").done();
+    assertSame(source, "SELECT CONCAT_WS(' ', d, t) FROM d.t ORDER BY d");
+  }
+
+  @Test
   void hiddenColumnsDoNotStopReplication() {
     int source = mysql.port();
     run(
@@ -418,7 +437,7 @@ class ExactMigrationTest {
     try {
       String report = copy(source).done();
       assertThat(report)
-          .contains("PAD_CHAR_TO_FULL_LENGTH, which", "sql_auto_is_null = 'ON', which");
+          .contains("PAD_CHAR_TO_FULL_LENGTH, which", "SET PERSIST sql_auto_is_null = 'ON'");
       run(port, remedies(report, "SET PERSIST"));
       assertSame(
           source,

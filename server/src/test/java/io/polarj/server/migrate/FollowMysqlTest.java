@@ -189,9 +189,6 @@ class FollowMysqlTest {
     causes.put(
         "SET binlog_format = STATEMENT; INSERT INTO d.t VALUES (1, 1)", "binlog_format = ROW");
     causes.put("CREATE TABLE d.thai (c CHAR(1) CHARACTER SET tis620)", "tis620");
-    causes.put(
-        "CREATE TABLE d.days (d DATE); SET sql_mode = ALLOW_INVALID_DATES; INSERT INTO d.days VALUES ('2023-02-30')",
-        "2023-02-30");
     causes.forEach((statements, cause) -> {
       run(source, statements.split("; "));
       String error = awaitStop(port);

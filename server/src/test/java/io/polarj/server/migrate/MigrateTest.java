@@ -208,10 +208,9 @@ class MigrateTest {
               "table hard.thai:",
               "foreign key to database shop",
               "view hard.xml:",
-              "2023-02-30",
               "no database absent",
               "nothing was copied")
-          .doesNotContain("0000-00-00", "hard.fine");
+          .doesNotContain("0000-00-00", "2023-02-30", "hard.fine");
       assertThat(
               value(
                   port,
