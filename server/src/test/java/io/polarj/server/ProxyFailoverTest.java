@@ -43,6 +43,7 @@ final class ProxyFailoverTest {
       session.run(
           BIG_TEMPORARY_TABLE,
           "SET @v = 'kept', time_zone = '+02:00'",
+          "SET sql_require_primary_key = ON, optimizer_switch = 'mrr=off'",
           "DO GET_LOCK('leader', 0)",
           "PREPARE named FROM 'SELECT CONCAT(@v, @@time_zone, LAST_INSERT_ID())'",
           "INSERT INTO t VALUES (NULL, 'one')");
@@ -57,6 +58,8 @@ final class ProxyFailoverTest {
       cluster.tool("switchover").done();
 
       assertThat(session.run("EXECUTE named")).isEqualTo("kept+02:001");
+      session.fails(3750, "CREATE TABLE keyless (a INT)");
+      assertThat(session.run("SELECT @@optimizer_switch")).contains(",mrr=off,");
       assertThat(List.of(cursor.next(), cursor.next())).containsOnly(true);
       assertThat(cursor.getInt(1)).isEqualTo(3);
       assertThat(session.run(PRIMARY)).isNotEqualTo(before);

@@ -5,6 +5,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.catalog.GeneratedKey;
 import io.polarj.sql.catalog.text.TypeText;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.protocol.reply.FieldType;
@@ -19,6 +20,9 @@ public final class TableMap {
   static final int ID_BYTES = 6;
   private static final int EXACT_BIT_LENGTHS = 1;
 
+  /** Without it, a replica takes such a key for its own, and skips its first column. */
+  private static final int HAS_GENERATED_KEY = 4;
+
   private final long id;
   private final ObjectName name;
   private final byte[] types;
@@ -28,7 +32,8 @@ public final class TableMap {
   static BinlogEvent write(TableDef table, List<ColumnFormat> formats) {
     List<ColumnDef> columns = table.declaredColumns();
     FieldWriter out = new FieldWriter();
-    out.littleEndian(tableId(table), ID_BYTES).littleEndian(EXACT_BIT_LENGTHS, 2);
+    int flags = EXACT_BIT_LENGTHS | (GeneratedKey.existsIn(table) ? HAS_GENERATED_KEY : 0);
+    out.littleEndian(tableId(table), ID_BYTES).littleEndian(flags, 2);
     out.shortText(table.schema()).u8(0).shortText(table.name()).u8(0).packed(columns.size());
     FieldWriter metadata = new FieldWriter();
     for (ColumnFormat format : formats) {

@@ -1,7 +1,10 @@
 package io.polarj.sql.exec.ddl;
 
+import static io.polarj.sql.catalog.GeneratedKey.COLUMN;
+
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.catalog.GeneratedKey;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.MySqlParser;
@@ -16,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
 /** Applies sql_generate_invisible_primary_key and sql_require_primary_key to DDL. */
 @NullMarked
 record PrimaryKeyPolicy(Session session) {
-  private static final String COLUMN = "my_row_id";
   private static final CreateTable GENERATED_KEY =
       (CreateTable)
           MySqlParser.parse(
@@ -62,7 +64,7 @@ record PrimaryKeyPolicy(Session session) {
   /** A table without a key can still be renamed. */
   void checkAltered(TableDef old, TableDef table, List<AlterAction> actions) {
     if (generates()
-        && hasGeneratedKey(old)
+        && GeneratedKey.existsIn(old)
         && actions.stream().anyMatch(PrimaryKeyPolicy::redefinesGeneratedColumn)) {
       throw SqlError.GIPK_COLUMN_ALTER_NOT_ALLOWED.with(COLUMN);
     }
@@ -77,11 +79,6 @@ record PrimaryKeyPolicy(Session session) {
 
   private boolean generates() {
     return session.variable(Variables.SQL_GENERATE_INVISIBLE_PRIMARY_KEY);
-  }
-
-  private static boolean hasGeneratedKey(TableDef table) {
-    ColumnDef first = table.columns().getFirst();
-    return first.name().equalsIgnoreCase(COLUMN) && first.autoIncrement() && first.invisible();
   }
 
   private static boolean redefinesGeneratedColumn(AlterAction action) {
