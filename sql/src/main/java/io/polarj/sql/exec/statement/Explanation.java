@@ -43,10 +43,6 @@ public final class Explanation {
 
   private Explanation() {}
 
-  private static List<ResultColumn> columns(Statement.Explain explain, Session session) {
-    return format(explain, session).equals("TRADITIONAL") ? COLUMNS : DOCUMENT;
-  }
-
   /** The format that the statement names, or else that of explain_format. */
   private static String format(Statement.Explain explain, Session session) {
     return explain.format() != null
