@@ -199,3 +199,23 @@ EXECUTE s USING @a, @a, @b;
 differs: MySQL's IN misses a TIME that equals one of its parameters
 = a | b
 = 1 | 1
+
+-- A time function has one result type, whether or not the value has a fraction.
+SET time_zone = '+00:00', @whole = '2020-01-02 10:00:00', @part = '2020-01-02 10:00:00.5', @hour = '01:00:00';
+= rows 0
+PREPARE s FROM 'SELECT UNIX_TIMESTAMP(?) a, TIMESTAMP(?) b, CONVERT_TZ(?, ''+00:00'', ''+01:00'') c, TIME(?) d, UNIX_TIMESTAMP(COALESCE(?, ?)) e';
+= rows 0
+EXECUTE s USING @whole, @whole, @whole, @whole, @whole, @part;
+= a | b | c | d | e
+= 1577959200.000000 | 2020-01-02 10:00:00.000000 | 2020-01-02 11:00:00.000000 | 10:00:00.000000 | 1577959200.000000
+EXECUTE s USING @part, @part, @part, @part, @part, @whole;
+= a | b | c | d | e
+= 1577959200.500000 | 2020-01-02 10:00:00.500000 | 2020-01-02 11:00:00.500000 | 10:00:00.500000 | 1577959200.500000
+PREPARE s FROM 'SELECT ADDTIME(x, ?) a, SUBTIME(TIME(x), ?) b, TIMEDIFF(TIME(x), ?) c, TIMESTAMP(x, ?) d FROM (SELECT TIMESTAMP ''2020-01-02 10:00:00'' x) y';
+= rows 0
+EXECUTE s USING @hour, @hour, @hour, @hour;
+= a | b | c | d
+= 2020-01-02 11:00:00.000000 | 09:00:00.000000 | 09:00:00.000000 | 2020-01-02 11:00:00.000000
+SELECT UNIX_TIMESTAMP('2020-01-02 10:00:00') a, TIME('10:00:00.5') b;
+= a | b
+= 1577959200 | 10:00:00.5

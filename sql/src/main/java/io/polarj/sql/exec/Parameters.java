@@ -8,6 +8,8 @@ import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,20 +40,27 @@ record Parameters(Object[] values, ParameterType[] types) {
   static Parameters inContext(Object[] values, List<ParameterContext> contexts) {
     Parameters parameters = of(values.clone());
     for (int i = 0; i < values.length; i++) {
-      if (values[i] instanceof String text) {
-        ParameterContext context = contexts.get(i);
+      ParameterContext context = contexts.get(i);
+      if (context == ParameterContext.MICROSECONDS && dependsOnContext(values[i])) {
+        parameters.types[i] = parameters.types[i].withMicroseconds();
+      } else if (values[i] instanceof String text) {
         switch (context) {
-          case ANY -> {}
+          case ANY, MICROSECONDS -> {}
           case INTEGER, UNSIGNED, DECIMAL, DOUBLE -> parameters.readNumber(i, text, context);
           case DATE, DATETIME -> parameters.readDate(i, text, context);
           case TIME -> parameters.readTime(i, text);
           case COUNT -> parameters.readCount(i, text);
         }
-      } else if (values[i] instanceof byte[] bytes && contexts.get(i) == ParameterContext.COUNT) {
+      } else if (values[i] instanceof byte[] bytes && context == ParameterContext.COUNT) {
         parameters.readCount(i, new String(bytes, StandardCharsets.ISO_8859_1));
       }
     }
     return parameters;
+  }
+
+  /** Whether {@link #inContext} can give the value another type than {@link #of} does. */
+  static boolean dependsOnContext(Object value) {
+    return Values.isString(value) || value instanceof Temporal || value instanceof Duration;
   }
 
   private void readNumber(int index, String text, ParameterContext context) {

@@ -1,7 +1,6 @@
 package io.polarj.sql.exec;
 
 import io.polarj.sql.exec.statement.StatementPlan;
-import io.polarj.sql.expr.Values;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.ParameterContext;
 import java.util.List;
@@ -23,7 +22,7 @@ final class PreparedExecution implements PlanRunner.PlanSource {
     this.session = session;
     this.statement = statement;
     this.given = given;
-    this.values = hasText(given) ? new Object[given.length] : given;
+    this.values = needContexts(given) ? new Object[given.length] : given;
   }
 
   /** The array that holds the values for the most recent plan. */
@@ -72,9 +71,9 @@ final class PreparedExecution implements PlanRunner.PlanSource {
     return plan;
   }
 
-  private static boolean hasText(Object[] values) {
+  private static boolean needContexts(Object[] values) {
     for (Object value : values) {
-      if (Values.isString(value)) {
+      if (Parameters.dependsOnContext(value)) {
         return true;
       }
     }

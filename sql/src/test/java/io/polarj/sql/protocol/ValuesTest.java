@@ -18,6 +18,7 @@ import java.sql.Types;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -255,6 +256,24 @@ class ValuesTest {
       try (ResultSet row = statement.executeQuery("SELECT b FROM streamed")) {
         row.next();
         assertThat(row.getBytes(1)).isEqualTo(bytes);
+      }
+    }
+  }
+
+  @Test
+  void aTimeFunctionHasOneResultTypeForAllBoundTimes() throws Exception {
+    LocalDateTime whole = LocalDateTime.of(1970, 1, 2, 0, 0);
+    try (Connection connection = connect("mariadb", "useServerPrepStmts=true");
+        PreparedStatement select =
+            connection.prepareStatement("SELECT UNIX_TIMESTAMP(?), TIMESTAMP(?)")) {
+      for (Object time : List.of(whole, whole.plusNanos(1000), whole.toLocalDate(), "1970-1-2")) {
+        select.setObject(1, time);
+        select.setObject(2, time);
+        try (ResultSet row = select.executeQuery()) {
+          assertThat(row.getMetaData().getColumnTypeName(1)).as("%s", time).isEqualTo("DECIMAL");
+          assertThat(row.getMetaData().getScale(1)).as("%s", time).isEqualTo(6);
+          assertThat(row.getMetaData().getScale(2)).as("%s", time).isEqualTo(6);
+        }
       }
     }
   }

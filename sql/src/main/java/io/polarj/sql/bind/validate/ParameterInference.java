@@ -5,6 +5,7 @@ import static io.polarj.sql.value.type.ParameterContext.DATE;
 import static io.polarj.sql.value.type.ParameterContext.DATETIME;
 import static io.polarj.sql.value.type.ParameterContext.DECIMAL;
 import static io.polarj.sql.value.type.ParameterContext.INTEGER;
+import static io.polarj.sql.value.type.ParameterContext.MICROSECONDS;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.metadata.program.ProgramOperator;
@@ -150,6 +151,8 @@ public final class ParameterInference {
       case "ROUND", "TRUNCATE", "FORMAT" -> List.of(DECIMAL, INTEGER);
       case "FROM_UNIXTIME", "SEC_TO_TIME" -> List.of(DECIMAL);
       case "MAKETIME" -> List.of(INTEGER, INTEGER, DECIMAL);
+      case "UNIX_TIMESTAMP", "TIME", "CONVERT_TZ" -> List.of(MICROSECONDS);
+      case "TIMESTAMP", "TIMEDIFF", "ADDTIME", "SUBTIME" -> List.of(MICROSECONDS, MICROSECONDS);
       case "ADDDATE", "SUBDATE" -> List.of(DATE, INTEGER);
       case "DIV", "MAKEDATE", "PERIOD_ADD", "PERIOD_DIFF" -> List.of(INTEGER, INTEGER);
       case "ELT", "MAKE_SET", "EXPORT_SET", "SPACE", "FROM_DAYS", "LAST_INSERT_ID" ->

@@ -34,7 +34,7 @@ public final class TemporalTypes {
           ? time.fractionDigits()
           : TemporalParser.date(text) != null ? 0 : MAX_DIGITS;
     }
-    return constant instanceof ParameterType parameter && MySqlTypes.isString(type)
+    return constant instanceof ParameterType parameter && !MySqlTypes.isNumeric(type)
         ? parameter.scale()
         : secondDigits(type);
   }

@@ -18,6 +18,8 @@ public enum ParameterContext {
   DATE(LocalDate.class, 0),
   DATETIME(LocalDateTime.class, 6),
   TIME(Duration.class, 6),
+  /** An argument of a time function. It keeps its value, and counts as six fractional digits. */
+  MICROSECONDS(LocalDateTime.class, 6),
   /** A number of rows, as in LIMIT. Text counts by its leading digits. */
   COUNT(Long.class, 0);
 

@@ -55,6 +55,11 @@ public record ParameterType(Class<?> valueClass, int scale, boolean malformed, b
     return new ParameterType(stored, MySqlTypes.ofClass(stored).scale(), malformed, true);
   }
 
+  /** This type for any number of fractional-second digits. */
+  public ParameterType withMicroseconds() {
+    return new ParameterType(valueClass, 6, malformed, unbounded);
+  }
+
   public boolean nullable() {
     return malformed || unbounded;
   }
