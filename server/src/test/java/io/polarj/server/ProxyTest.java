@@ -65,6 +65,17 @@ final class ProxyTest {
     return ProxiedCluster.DRIVERS;
   }
 
+  @Test
+  void aResultIsSentBeforeTheNextStatementRuns() throws Exception {
+    try (RawClient client = RawClient.connect(cluster.proxyPort(), "root", "");
+        SqlSession holder = cluster.direct()) {
+      holder.run("SELECT GET_LOCK('gate', 600)");
+      assertThat(client.run("DO 1; SELECT GET_LOCK('gate', 600)").error()).isZero();
+      holder.run("SELECT RELEASE_LOCK('gate')");
+      assertThat(client.read().getByte(0)).as("the number of columns").isOne();
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("drivers")
   void readsAreBalancedAndSeeTheSessionsWrites(String driver) throws Exception {

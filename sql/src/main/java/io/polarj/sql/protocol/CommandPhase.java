@@ -382,6 +382,7 @@ public final class CommandPhase implements AutoCloseable {
         StatementSplitter later = statements;
         unfinished =
             () -> before.encode(later.hasNext() ? statement + ";" + later.rest() : statement);
+        reply.out().send();
         betweenStatements.run();
       }
       ResultWriter writer = new ResultWriter(reply, session, new TextRowWriter());

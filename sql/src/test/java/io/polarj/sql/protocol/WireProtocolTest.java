@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protocol behavior that drivers rely on, checked packet by packet. */
 class WireProtocolTest {
@@ -55,6 +57,18 @@ class WireProtocolTest {
     assertThat(client.run("SET sql_mode = 'NO_BACKSLASH_ESCAPES'").status()).isEqualTo(0x202);
     assertThat(client.run("SELECT 1").status()).isEqualTo(0x202);
     assertThat(client.run("SET sql_mode = DEFAULT").status()).isEqualTo(0x002);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SELECT 'first'; SELECT GET_LOCK('gate', 600)", "CALL gated()"})
+  void aResultIsSentBeforeTheNextStatementRuns(String command) throws IOException {
+    client.run(
+        "CREATE PROCEDURE IF NOT EXISTS gated() BEGIN SELECT 'first'; SELECT GET_LOCK('gate', 600); END");
+    try (RawClient holder = RawClient.connect(server.port)) {
+      holder.run("DO GET_LOCK('gate', 600)");
+      assertThat(client.run(command).values()).containsExactly("first");
+    }
+    assertThat(client.reply().values()).containsExactly("1");
   }
 
   @Test

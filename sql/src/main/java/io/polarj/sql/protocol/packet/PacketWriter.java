@@ -91,10 +91,15 @@ public final class PacketWriter {
     }
     packetStart = -1;
     if (buffer.readableBytes() >= FULL_BYTES) {
-      handOver();
-      try (memory) {
-        awaitWritable.run();
-      }
+      send();
+    }
+  }
+
+  /** Sends the gathered packets in the middle of a reply, and waits while the client lags. */
+  public void send() {
+    handOver();
+    try (memory) {
+      awaitWritable.run();
     }
   }
 

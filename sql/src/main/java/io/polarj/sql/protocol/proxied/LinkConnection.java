@@ -256,7 +256,6 @@ final class LinkConnection implements ServedConnection {
 
   /** Makes the results so far final, so that only the remaining statements can be redirected. */
   private void betweenStatements() {
-    packets.flush();
     mark = packets.writer().mark();
     if (placement.offloaded() || aside != null || !placement.holdsNode()) {
       state.checkpoint(false);

@@ -58,6 +58,10 @@ public final class ResultWriter implements ResultSink {
     ended = true;
     if (additionalStatus != 0) {
       finish(additionalStatus);
+      // On a replica, the proxy can repeat the CALL elsewhere only if nothing has been sent.
+      if (!session.placement().offloaded()) {
+        reply.out().send();
+      }
     }
   }
 
