@@ -315,7 +315,12 @@ public final class CommandPhase implements AutoCloseable {
         reply.ok(session, 0, 0, 0, "");
       }
       case SET_OPTION -> {
-        multiStatements = in.readShort() == 0;
+        multiStatements =
+            switch (in.readShort()) {
+              case 0 -> true;
+              case 1 -> false;
+              default -> throw SqlError.UNKNOWN_COM.with();
+            };
         reply.eof(session, 0);
       }
       case RESET_CONNECTION -> {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.polarj.sql.protocol.auth.AuthPlugin;
@@ -69,6 +70,12 @@ class WireProtocolTest {
       assertThat(client.run(command).values()).containsExactly("first");
     }
     assertThat(client.reply().values()).containsExactly("1");
+  }
+
+  @Test
+  void anUnknownServerOptionIsRefusedAndChangesNothing() throws IOException {
+    assertThat(client.call(RawClient.command(0x1b).writeShortLE(2)).error()).isEqualTo(1047);
+    assertThat(client.run("DO 1; DO 2").status() & ReplyWriter.MORE_RESULTS).isNotZero();
   }
 
   @Test
