@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
  * @param partitions null unless the table is partitioned
  * @param search null except for a FULLTEXT index
  * @param union the branches of an index union, and otherwise empty
+ * @param tableScan whether the whole table is read with no help from any key
  * @param updates whether an UPDATE changes the rows while they are read. The scan is then
  *     semi-consistent and returns no row twice.
  * @param residual a condition on the row with this table's columns filled in, or null
@@ -45,6 +46,7 @@ public record TableAccess(
     List<TableAccess> union,
     boolean reverse,
     boolean indexOnly,
+    boolean tableScan,
     ReadMode mode,
     boolean updates,
     RowReader reader,
@@ -109,6 +111,9 @@ public record TableAccess(
   Scan scan(Execution execution, Object[] outer, Savepoint opened) {
     execution.count(
         type == AccessType.SCAN ? StatusCounter.SELECT_SCAN : StatusCounter.HANDLER_READ_KEY);
+    if (tableScan) {
+      execution.count(StatusCounter.POLARJ_TABLE_SCANS);
+    }
     if (type == AccessType.RANGE) {
       execution.count(StatusCounter.SELECT_RANGE);
     }

@@ -79,6 +79,39 @@ class WireProtocolTest {
   }
 
   @Test
+  void statusFlagReportsATableScan() throws IOException {
+    client.run("CREATE TABLE scanned (id INT PRIMARY KEY, k INT, v INT, KEY (k))");
+    client.run("INSERT INTO scanned VALUES (1, 1, 1), (2, 2, 2), (3, 3, 3)");
+    for (String scan :
+        List.of(
+            "SELECT * FROM scanned",
+            "SELECT * FROM scanned ORDER BY v DESC LIMIT 1",
+            "SELECT * FROM scanned a JOIN scanned b ON a.v = b.v WHERE a.id = 1",
+            "UPDATE scanned SET v = 0 WHERE v = 9",
+            "DELETE FROM scanned WHERE v = 9",
+            "DO (SELECT MAX(v) FROM scanned)")) {
+      assertThat(client.run(scan).status()).as(scan).isEqualTo(0x22);
+    }
+    for (String keyed :
+        List.of(
+            "SELECT 1",
+            "SELECT COUNT(*), MAX(id) FROM scanned",
+            "SELECT k FROM scanned",
+            "SELECT * FROM scanned ORDER BY id LIMIT 1",
+            "SELECT * FROM scanned WHERE id > 1")) {
+      assertThat(client.run(keyed).status()).as(keyed).isEqualTo(0x02);
+    }
+  }
+
+  @Test
+  void statusFlagReportsASlowQuery() throws IOException {
+    client.run("SET long_query_time = 0");
+    assertThat(client.run("SELECT 1").status()).isEqualTo(0x802);
+    client.run("SET long_query_time = 3600");
+    assertThat(client.run("SELECT 1").status()).isEqualTo(0x002);
+  }
+
+  @Test
   void driverEscapesBoundStringsUnderNoBackslashEscapes() throws SQLException {
     try (var connection =
             DriverManager.getConnection(server.mariadbUrl("useServerPrepStmts=false"));

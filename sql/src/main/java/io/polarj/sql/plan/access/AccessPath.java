@@ -1,5 +1,7 @@
 package io.polarj.sql.plan.access;
 
+import org.apache.calcite.util.ImmutableBitSet;
+import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.plan.estimate.RangeSize;
@@ -36,6 +38,15 @@ public record AccessPath(
 
   public boolean point() {
     return type == AccessType.POINT;
+  }
+
+  /** Whether all rows are read, and the primary key gives neither their order nor their values. */
+  boolean scansTable(ImmutableBitSet needed, boolean orderWanted) {
+    return type == AccessType.SCAN
+        && index.primary()
+        && !(orderWanted && ordered)
+        && !ImmutableBitSet.of(index.columns().stream().map(IndexColumn::column).toList())
+            .contains(needed);
   }
 
   public double scanned() {

@@ -506,7 +506,8 @@ public final class AccessPaths {
   }
 
   /** Builds the physical form of a path. {@code wholeRows} is set if DML needs the stored rows. */
-  TableAccess access(AccessPath path, RowReader reader, Expr residual, boolean wholeRows) {
+  TableAccess access(
+      AccessPath path, RowReader reader, Expr residual, boolean wholeRows, boolean tableScan) {
     KeyPlan ranges = path.ranges() == null ? null : path.ranges().compile(compilation);
     KeyUse keyUse =
         path.ranges() == null ? KeyUse.NONE : path.ranges().keyUse(path.type(), compilation);
@@ -535,9 +536,10 @@ public final class AccessPaths {
         ranges,
         PartitionPlanner.plan(table, path, context, compilation),
         path.match() instanceof MatchCondition match ? match.compile(compilation) : null,
-        path.union().stream().map(branch -> access(branch, reader, residual, true)).toList(),
+        path.union().stream().map(branch -> access(branch, reader, residual, true, false)).toList(),
         path.reverse(),
         path.indexOnly() && !path.index().primary() && !wholeRows,
+        tableScan,
         mode,
         updates,
         reader,

@@ -139,15 +139,12 @@ public abstract class LevelPlanner {
     AccessPaths paths = new AccessPaths(scan, offset, context, compilation);
     int columns = table.def().columns().size();
     List<RexNode> conditions = request.conditions();
+    ImmutableBitSet needed = neededColumns(request.needs(), conditions, offset, columns);
     AccessPath path =
-        paths.best(
-            conditions,
-            ImmutableBitSet.of(),
-            neededColumns(request.needs(), conditions, offset, columns),
-            request.order(),
-            request.rowsRead());
+        paths.best(conditions, ImmutableBitSet.of(), needed, request.order(), request.rowsRead());
+    boolean tableScan = path.scansTable(needed, !request.order().isEmpty());
     return new Planned(
-        new ScanNode(access(table.def(), paths, path, offset, width, request.needs())),
+        new ScanNode(access(table.def(), paths, path, offset, width, request.needs(), tableScan)),
         path.rows(),
         path.cost(),
         path.ordered());
@@ -166,6 +163,17 @@ public abstract class LevelPlanner {
       int offset,
       int width,
       RequiredFields needs) {
+    return access(def, paths, path, offset, width, needs, false);
+  }
+
+  private TableAccess access(
+      TableDef def,
+      AccessPaths paths,
+      AccessPath path,
+      int offset,
+      int width,
+      RequiredFields needs,
+      boolean tableScan) {
     int columns = def.columns().size();
     RequiredFields own = needs.plus(fields(path.rest())).slice(offset, columns);
     ImmutableBitSet filtered =
@@ -182,7 +190,7 @@ public abstract class LevelPlanner {
     RowReader reader =
         new RowReader(
             width + (handle ? 1 : 0), offset, decoded, raw, filtered.cardinality(), handle);
-    return paths.access(path, reader, conjunction(path.rest()), handle);
+    return paths.access(path, reader, conjunction(path.rest()), handle, tableScan);
   }
 
   private static boolean rawText(ColumnType type) {

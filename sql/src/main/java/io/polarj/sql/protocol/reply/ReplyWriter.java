@@ -18,6 +18,8 @@ public final class ReplyWriter {
   private static final int IN_TRANSACTION = 1;
   private static final int AUTOCOMMIT = 2;
   public static final int MORE_RESULTS = 8;
+  private static final int NO_INDEX_USED = 32;
+  private static final int QUERY_WAS_SLOW = 0x800;
   static final int OUT_PARAMETERS = 0x1000;
   public static final int CURSOR_EXISTS = 64;
   public static final int LAST_ROW_SENT = 128;
@@ -56,6 +58,12 @@ public final class ReplyWriter {
         | (session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES) ? NO_BACKSLASH_ESCAPES : 0)
         | (session.variable(Variables.AUTOCOMMIT) ? AUTOCOMMIT : 0)
         | extra;
+  }
+
+  /** The status flags that describe how the latest statement ran. */
+  public static int executionStatus(Session session) {
+    return (session.statistics().scannedTable() ? NO_INDEX_USED : 0)
+        | (session.statistics().wasSlow() ? QUERY_WAS_SLOW : 0);
   }
 
   public void ok(Session session, long affected, long lastInsertId, int extraStatus, String info) {

@@ -89,12 +89,13 @@ public final class ResultWriter implements ResultSink {
     if (!ended) {
       throw new IllegalStateException("the statement produced no result");
     }
+    int status = extraStatus | ReplyWriter.executionStatus(session);
     if (columns != null) {
       session.counters().rowCount(-1);
-      reply.endOfRows(session, extraStatus);
+      reply.endOfRows(session, status);
     } else {
       session.counters().rowCount(affected);
-      reply.ok(session, affected, lastInsertId, extraStatus, info);
+      reply.ok(session, affected, lastInsertId, status, info);
     }
   }
 

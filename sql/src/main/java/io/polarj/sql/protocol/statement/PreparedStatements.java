@@ -125,9 +125,10 @@ public final class PreparedStatements {
         rows.close();
       }
     }
+    int status = ReplyWriter.executionStatus(session);
     if (rows.columns() == null) {
       session.counters().rowCount(rows.affected());
-      reply.ok(session, rows.affected(), rows.lastInsertId(), 0, rows.info());
+      reply.ok(session, rows.affected(), rows.lastInsertId(), status, rows.info());
       return;
     }
     reply.out().begin().writeLengthEncoded(rows.columns().size()).end();
@@ -136,9 +137,9 @@ public final class PreparedStatements {
     }
     // With a cursor, every client gets an EOF after the definitions: it carries the cursor flag.
     if (reply.deprecatesEof()) {
-      reply.endOfRows(session, ReplyWriter.CURSOR_EXISTS);
+      reply.endOfRows(session, status | ReplyWriter.CURSOR_EXISTS);
     } else {
-      reply.eof(session, ReplyWriter.CURSOR_EXISTS);
+      reply.eof(session, status | ReplyWriter.CURSOR_EXISTS);
     }
   }
 

@@ -29,6 +29,8 @@ public final class SessionStatistics {
   private long lockNanos;
   private long sentBefore;
   private long examinedBefore;
+  private long tableScansBefore;
+  private long slowBefore;
 
   public void increment(StatusCounter counter) {
     counters.add(counter, 1);
@@ -73,7 +75,19 @@ public final class SessionStatistics {
     lockNanos = 0;
     sentBefore = counters.get(StatusCounter.POLARJ_ROWS_SENT);
     examinedBefore = counters.get(StatusCounter.POLARJ_ROWS_EXAMINED);
+    tableScansBefore = counters.get(StatusCounter.POLARJ_TABLE_SCANS);
+    slowBefore = counters.get(StatusCounter.SLOW_QUERIES);
     startNanos = System.nanoTime();
+  }
+
+  /** Whether the latest statement has read a table without an index. */
+  public boolean scannedTable() {
+    return counters.get(StatusCounter.POLARJ_TABLE_SCANS) != tableScansBefore;
+  }
+
+  /** Whether the latest statement has ended, and counts as a slow query. */
+  public boolean wasSlow() {
+    return counters.get(StatusCounter.SLOW_QUERIES) != slowBefore;
   }
 
   /** Takes the plan cache's text for {@code sql}. That text repeats, so its digest is cached. */
