@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mysql.cj.jdbc.JdbcConnection;
+import io.polarj.sql.protocol.RawClient;
 import io.polarj.sql.protocol.TrackingClient;
 import java.io.ByteArrayInputStream;
 import java.io.File;

@@ -55,6 +55,10 @@ public final class DeferredPlan implements AutoCloseable {
     }
   }
 
+  public String sql() {
+    return sql;
+  }
+
   private long textBytes(Session session) {
     return session.stateBytes(ENTRY_BYTES + HeapSize.of(sql));
   }

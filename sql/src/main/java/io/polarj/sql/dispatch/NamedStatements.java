@@ -12,6 +12,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
+import io.polarj.sql.session.monitor.PreparedSource;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.transfer.SessionState;
 import io.polarj.sql.value.charset.TextCodec;
@@ -21,7 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The statements that a session has created with PREPARE. */
-final class NamedStatements implements SessionState.Part {
+final class NamedStatements implements SessionState.Part, PreparedSource {
   private final StatementExecutor executor;
   private final StatementPreparer preparer;
   private final Session session;
@@ -33,7 +34,19 @@ final class NamedStatements implements SessionState.Part {
     this.executor = executor;
     this.session = session;
     this.names = session.memory().allocate();
-    session.statistics().countPreparedStatements(statements::size);
+    session.statistics().addPreparedSource(this);
+  }
+
+  @Override
+  public int count() {
+    return statements.size();
+  }
+
+  @Override
+  public List<Statement> list() {
+    return statements.entrySet().stream()
+        .map(named -> new Statement(0, named.getKey(), named.getValue().sql()))
+        .toList();
   }
 
   void run(NamedCommand command, ResultSink sink) {

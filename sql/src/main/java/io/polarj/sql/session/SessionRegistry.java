@@ -10,6 +10,7 @@ import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.session.monitor.NodeStatistics;
+import io.polarj.sql.session.monitor.PreparedSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The sessions of a node. Thread-safe. */
@@ -147,6 +149,21 @@ public final class SessionRegistry {
         .map(Entry::session)
         .map(each -> new Login(each.process(), each.security().tls(), each.security().attributes()))
         .toList();
+  }
+
+  /** A prepared statement and the session that has it. */
+  public record Prepared(ProcessInfo owner, PreparedSource.Statement statement) {}
+
+  /** The prepared statements of the sessions that {@code shown} selects. */
+  public Stream<Prepared> preparedStatements(Predicate<ProcessInfo> shown) {
+    return sessions.values().stream()
+        .map(Entry::session)
+        .flatMap(each -> {
+          ProcessInfo owner = each.process();
+          return shown.test(owner)
+              ? each.statistics().listPreparedStatements().map(s -> new Prepared(owner, s))
+              : Stream.empty();
+        });
   }
 
   /** The consumers of the binary log that have registered. */

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.reply.FieldType;
+import io.polarj.sql.protocol.reply.ReplyWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterOutputStream;
@@ -109,6 +109,29 @@ class WireProtocolTest {
     assertThat(client.run("SELECT 1").status()).isEqualTo(0x802);
     client.run("SET long_query_time = 3600");
     assertThat(client.run("SELECT 1").status()).isEqualTo(0x002);
+  }
+
+  @Test
+  void preparedStatementsAreListedWithoutPasswordsAndOnlyToTheirUser() throws IOException {
+    String list =
+        "SELECT CONCAT_WS(' ', STATEMENT_ID, STATEMENT_NAME, SQL_TEXT)"
+            + " FROM performance_schema.prepared_statements_instances WHERE OWNER_THREAD_ID = "
+            + client.run("SELECT CONNECTION_ID()").values().getFirst();
+    int id = client.prepare("SELECT ?");
+    client.run("PREPARE named FROM 'CREATE USER u IDENTIFIED BY ''hidden'' ACCOUNT LOCK'");
+    assertThat(client.run(list).values())
+        .containsExactlyInAnyOrder(
+            id + " SELECT ?", "0 named CREATE USER u IDENTIFIED BY <secret>");
+
+    client.run("CREATE USER onlooker");
+    client.run("GRANT SELECT ON performance_schema.* TO onlooker");
+    try (RawClient other = RawClient.connect(server.port, "onlooker", "")) {
+      assertThat(other.run(list).values()).isEmpty();
+    }
+
+    client.send(0, RawClient.command(0x19).writeIntLE(id));
+    client.run("DEALLOCATE PREPARE named");
+    assertThat(client.run(list).values()).isEmpty();
   }
 
   @Test

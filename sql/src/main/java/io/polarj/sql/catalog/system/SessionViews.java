@@ -5,10 +5,12 @@ import static io.polarj.sql.catalog.SystemSchemas.SYS;
 
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.Passwords;
 import io.polarj.sql.session.ConnectionAttributes.Attribute;
 import io.polarj.sql.session.ProcessInfo;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry.Login;
+import io.polarj.sql.session.SessionRegistry.Prepared;
 import io.polarj.sql.session.monitor.StatementDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +31,9 @@ import java.util.stream.Stream;
 final class SessionViews {
   private static final String ENGINE = "PRIMARY";
 
+  /** MySQL's default of performance_schema_max_sql_text_length. */
+  private static final int PREPARED_TEXT_LENGTH = 1024;
+
   private SessionViews() {}
 
   static List<VirtualTable> tables() {
@@ -46,6 +51,14 @@ final class SessionViews {
                 visible(session)
                     .filter(process -> process.statement() != null)
                     .map(SessionViews::statementRow)));
+    tables.add(
+        VirtualTable.in(PERFORMANCE_SCHEMA, "prepared_statements_instances")
+            .namedRows(session ->
+                session
+                    .services()
+                    .sessions()
+                    .preparedStatements(owner -> session.privileges().seesSessionsOf(owner.user()))
+                    .map(SessionViews::preparedRow)));
     tables.add(connections("accounts", "USER", "HOST"));
     tables.add(connections("users", "USER"));
     tables.add(connections("hosts", "HOST"));
@@ -138,6 +151,16 @@ final class SessionViews {
         .and("DIGEST", DigestViews.hash(digest))
         .and("DIGEST_TEXT", digest.text())
         .and("CURRENT_SCHEMA", process.schema())
+        .and("EXECUTION_ENGINE", ENGINE);
+  }
+
+  private static Row preparedRow(Prepared prepared) {
+    String sql = prepared.statement().sql();
+    String start = sql.substring(0, Math.min(sql.length(), PREPARED_TEXT_LENGTH));
+    return Row.of("OWNER_THREAD_ID", prepared.owner().id())
+        .and("STATEMENT_ID", prepared.statement().id())
+        .and("STATEMENT_NAME", prepared.statement().name())
+        .and("SQL_TEXT", Passwords.redact(start))
         .and("EXECUTION_ENGINE", ENGINE);
   }
 

@@ -1,12 +1,12 @@
 package io.polarj.sql.plan.access;
 
-import org.apache.calcite.util.ImmutableBitSet;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.plan.estimate.RangeSize;
 import java.util.List;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * A way to read a table, with its cost for one outer row.

@@ -57,6 +57,10 @@ final class PreparedHandle {
     return id;
   }
 
+  String sql() {
+    return source.sql();
+  }
+
   PreparedPlan statement() {
     return statement;
   }

@@ -16,6 +16,7 @@ import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.monitor.PreparedSource;
 import io.polarj.sql.session.monitor.StatusCounter;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.transfer.SessionState;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** COM_STMT_*: a connection's prepared statements. Owned by the connection's thread. */
-public final class PreparedStatements {
+public final class PreparedStatements implements PreparedSource {
 
   private static final int CURSOR_READ_ONLY = 1;
 
@@ -41,7 +42,19 @@ public final class PreparedStatements {
     this.session = session;
     this.executor = executor;
     this.measured = new MeasuredStatements(executor, session);
-    session.statistics().countPreparedStatements(handles::size);
+    session.statistics().addPreparedSource(this);
+  }
+
+  @Override
+  public int count() {
+    return handles.size();
+  }
+
+  @Override
+  public List<Statement> list() {
+    return handles.values().stream()
+        .map(handle -> new Statement(Integer.toUnsignedLong(handle.id()), null, handle.sql()))
+        .toList();
   }
 
   public void prepare(String sql) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +18,7 @@ public final class SessionStatistics {
   private final Counters counters = new Counters();
   private final AtomicBoolean running = new AtomicBoolean();
   private Counters atReset = new Counters();
-  private final List<IntSupplier> preparedStatements = new CopyOnWriteArrayList<>();
+  private final List<PreparedSource> preparedStatements = new CopyOnWriteArrayList<>();
   private volatile boolean internal;
   private String compression = "";
   private int compressionLevel;
@@ -40,13 +39,17 @@ public final class SessionStatistics {
     counters.add(counter, amount);
   }
 
-  /** Adds a source of Prepared_stmt_count, which other threads will call. */
-  public void countPreparedStatements(IntSupplier count) {
-    preparedStatements.add(count);
+  public void addPreparedSource(PreparedSource source) {
+    preparedStatements.add(source);
   }
 
   public long preparedStatements() {
-    return preparedStatements.stream().mapToLong(IntSupplier::getAsInt).sum();
+    return preparedStatements.stream().mapToLong(PreparedSource::count).sum();
+  }
+
+  /** Thread-safe. */
+  public Stream<PreparedSource.Statement> listPreparedStatements() {
+    return preparedStatements.stream().flatMap(source -> source.list().stream());
   }
 
   /** Records the protocol compression of the client. */
