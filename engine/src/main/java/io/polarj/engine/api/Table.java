@@ -39,7 +39,7 @@ public interface Table {
    * and long binary columns.
    *
    * <p>For a FULLTEXT index, the bounds are the bytes of word keys and each result is a {@link
-   * Posting}.
+   * Posting}. For a SPATIAL index, they are cell keys, and a row is returned for each of its cells.
    */
   RowCursor scan(
       Transaction transaction,

@@ -4,6 +4,7 @@ import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.Posting;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.codec.spatial.CellKeys;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ArrayValues;
 import io.polarj.engine.schema.ColumnDef;
@@ -37,15 +38,16 @@ import java.util.stream.Stream;
  * <p>A clustered key consists of the primary key columns, or the 8-byte row id if the primary key
  * is hidden. A secondary key consists of the index columns and the complete clustered key, so
  * entries are unique and their suffix locates the row. A FULLTEXT index has a word and its
- * frequency in place of the columns.
+ * frequency in place of the columns, and a SPATIAL index has a cell.
  */
 public final class KeyCodec {
   /** The maximum key length, at which an inner page still has a fan-out of 5. */
   public static final int MAX_KEY_BYTES = 3072;
 
   private static final int ROW_ID_BYTES = 8;
-  private static final KeyPart WORD = postingPart("word", TypeKind.VARBINARY);
-  private static final KeyPart FREQUENCY = postingPart("frequency", TypeKind.INT);
+  private static final KeyPart WORD = derivedPart("word", TypeKind.VARBINARY);
+  private static final KeyPart FREQUENCY = derivedPart("frequency", TypeKind.INT);
+  private static final KeyPart CELL = derivedPart("cell", TypeKind.BIGINT);
 
   private final TableDef table;
   private final IndexDef index;
@@ -67,9 +69,11 @@ public final class KeyCodec {
     this.table = parts.table();
     this.index = index;
     this.own =
-        index.kind() == IndexKind.FULLTEXT
-            ? new KeyPart[] {WORD, FREQUENCY}
-            : parts.forIndex(index);
+        switch (index.kind()) {
+          case FULLTEXT -> new KeyPart[] {WORD, FREQUENCY};
+          case SPATIAL -> new KeyPart[] {CELL};
+          case BTREE, MULTI_VALUED -> parts.forIndex(index);
+        };
     this.primary = index.primary() ? new KeyPart[0] : parts.forIndex(table.primary());
     this.hiddenPrimary = table.primary().columns().isEmpty();
     this.leastCut =
@@ -115,7 +119,7 @@ public final class KeyCodec {
     return shortensKeys() && orderedLength(key, 0) >= 0;
   }
 
-  private static KeyPart postingPart(String name, TypeKind kind) {
+  private static KeyPart derivedPart(String name, TypeKind kind) {
     return new KeyPart(ColumnDef.of(name, ColumnType.of(kind), false), new IndexColumn(-1, 0));
   }
 
@@ -194,7 +198,7 @@ public final class KeyCodec {
     return switch (index.kind()) {
       case BTREE -> List.of(key(row, rowId));
       case FULLTEXT -> postings(row, rowId);
-      case SPATIAL -> List.of();
+      case SPATIAL -> cellKeys(row, rowId);
       case MULTI_VALUED -> elementKeys(row, rowId);
     };
   }
@@ -247,6 +251,17 @@ public final class KeyCodec {
       keys.add(key(column -> column == array ? element : row.apply(column), rowId));
     }
     return List.copyOf(keys);
+  }
+
+  private List<byte[]> cellKeys(IntFunction<Object> row, long rowId) {
+    byte[] geometry = (byte[]) row.apply(index.columns().getFirst().column());
+    List<byte[]> keys = new ArrayList<>(4);
+    for (long cell : CellKeys.of(geometry, index.options().grid())) {
+      ByteSink sink = new ByteSink(32);
+      CELL.write(sink, cell);
+      keys.add(withClusteredKey(sink, row, rowId));
+    }
+    return keys;
   }
 
   private List<byte[]> postings(IntFunction<Object> row, long rowId) {

@@ -1,5 +1,6 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.schema.CellGrid;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TableDef;
@@ -23,7 +24,8 @@ record IndexAttributes(List<Integer> flags) implements TableExtension {
   private static final int EXTENDED_KEYS = 1;
   private static final int NGRAM = 2;
   private static final int NO_STOPWORDS = 4;
-  private static final int ALL = EXTENDED_KEYS | NGRAM | NO_STOPWORDS;
+  private static final int GRID_SHIFT = 3;
+  private static final int ALL = EXTENDED_KEYS | NGRAM | NO_STOPWORDS | 3 << GRID_SHIFT;
 
   /** Empty if format 2 can express all indexes. */
   static Optional<TableExtension> of(TableDef table) {
@@ -36,7 +38,8 @@ record IndexAttributes(List<Integer> flags) implements TableExtension {
   private static int flags(IndexOptions options) {
     return (options.extendedKeys() ? EXTENDED_KEYS : 0)
         | (options.words().ngram() ? NGRAM : 0)
-        | (options.words().stopwords() ? 0 : NO_STOPWORDS);
+        | (options.words().stopwords() ? 0 : NO_STOPWORDS)
+        | options.grid().ordinal() << GRID_SHIFT;
   }
 
   TableDef applyTo(TableDef table) {
@@ -54,6 +57,7 @@ record IndexAttributes(List<Integer> flags) implements TableExtension {
         index
             .options()
             .withExtendedKeys((bits & EXTENDED_KEYS) != 0)
+            .withGrid(CellGrid.values()[bits >> GRID_SHIFT])
             .withWords(new WordRules((bits & NGRAM) != 0, (bits & NO_STOPWORDS) == 0)));
   }
 

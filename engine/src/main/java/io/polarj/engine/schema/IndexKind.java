@@ -6,7 +6,7 @@ public enum IndexKind {
   BTREE,
   /** One entry for each distinct word of the columns. */
   FULLTEXT,
-  /** No entries. The definition is kept for dumps, but no query can search by location. */
+  /** One entry for each cell that covers the value, or none without a {@link CellGrid}. */
   SPATIAL,
   /**
    * One entry for each element of an array, or one with NULL if there is none. The element precedes

@@ -10,6 +10,7 @@ package io.polarj.engine.schema;
  * @param words how a FULLTEXT index finds its words
  * @param extendedKeys whether the keys can hold partial dates and values of any length. The engine
  *     sets this when it creates the index; see {@link KeyVersions#created}.
+ * @param grid how a SPATIAL index finds its cells
  */
 public record IndexOptions(
     String comment,
@@ -18,9 +19,21 @@ public record IndexOptions(
     boolean implicit,
     IndexKind kind,
     WordRules words,
-    boolean extendedKeys) {
+    boolean extendedKeys,
+    CellGrid grid) {
   public static final IndexOptions DEFAULT = new IndexOptions("", true, false, false);
   public static final IndexOptions IMPLICIT = new IndexOptions("", true, false, true);
+
+  public IndexOptions(
+      String comment,
+      boolean visible,
+      boolean usingBtree,
+      boolean implicit,
+      IndexKind kind,
+      WordRules words,
+      boolean extendedKeys) {
+    this(comment, visible, usingBtree, implicit, kind, words, extendedKeys, CellGrid.NONE);
+  }
 
   public IndexOptions(
       String comment, boolean visible, boolean usingBtree, boolean implicit, IndexKind kind) {
@@ -32,30 +45,37 @@ public record IndexOptions(
   }
 
   public IndexOptions withKind(IndexKind value) {
-    return new IndexOptions(comment, visible, usingBtree, implicit, value, words, extendedKeys);
+    return new IndexOptions(
+        comment, visible, usingBtree, implicit, value, words, extendedKeys, grid);
   }
 
   public IndexOptions withComment(String text) {
-    return new IndexOptions(text, visible, usingBtree, implicit, kind, words, extendedKeys);
+    return new IndexOptions(text, visible, usingBtree, implicit, kind, words, extendedKeys, grid);
   }
 
   public IndexOptions withVisible(boolean value) {
-    return new IndexOptions(comment, value, usingBtree, implicit, kind, words, extendedKeys);
+    return new IndexOptions(comment, value, usingBtree, implicit, kind, words, extendedKeys, grid);
   }
 
   public IndexOptions withUsingBtree() {
-    return new IndexOptions(comment, visible, true, implicit, kind, words, extendedKeys);
+    return new IndexOptions(comment, visible, true, implicit, kind, words, extendedKeys, grid);
   }
 
   public IndexOptions explicit() {
-    return new IndexOptions(comment, visible, usingBtree, false, kind, words, extendedKeys);
+    return new IndexOptions(comment, visible, usingBtree, false, kind, words, extendedKeys, grid);
   }
 
   public IndexOptions withWords(WordRules value) {
-    return new IndexOptions(comment, visible, usingBtree, implicit, kind, value, extendedKeys);
+    return new IndexOptions(
+        comment, visible, usingBtree, implicit, kind, value, extendedKeys, grid);
   }
 
   public IndexOptions withExtendedKeys(boolean value) {
-    return new IndexOptions(comment, visible, usingBtree, implicit, kind, words, value);
+    return new IndexOptions(comment, visible, usingBtree, implicit, kind, words, value, grid);
+  }
+
+  public IndexOptions withGrid(CellGrid value) {
+    return new IndexOptions(
+        comment, visible, usingBtree, implicit, kind, words, extendedKeys, value);
   }
 }

@@ -18,7 +18,7 @@ public final class KeyVersions {
 
   /**
    * The definition with which a new index is created. Extended keys need format level 0.3, and
-   * differ only for dates and strings.
+   * differ only for dates and strings. Below level 0.5, a SPATIAL index stays empty.
    */
   public static IndexDef created(TableDef table, IndexDef index, FormatLevel level) {
     boolean extended =
@@ -26,12 +26,15 @@ public final class KeyVersions {
             && !index.kind().isSearch()
             && index.columns().stream()
                 .anyMatch(part -> hasExtendedForm(table.columns().get(part.column()).type()));
-    return index.withOptions(index.options().withExtendedKeys(extended));
+    CellGrid grid = level.atLeast(FormatLevel.V0_5) ? index.options().grid() : CellGrid.NONE;
+    return index.withOptions(index.options().withExtendedKeys(extended).withGrid(grid));
   }
 
   /** A new definition for the tree of an existing index, whose keys keep their format. */
   public static IndexDef like(IndexDef existing, IndexDef index) {
-    return index.withOptions(index.options().withExtendedKeys(existing.options().extendedKeys()));
+    IndexOptions kept = existing.options();
+    return index.withOptions(
+        index.options().withExtendedKeys(kept.extendedKeys()).withGrid(kept.grid()));
   }
 
   private static boolean hasExtendedForm(ColumnType type) {

@@ -7,6 +7,7 @@ import io.polarj.engine.api.PartialValue;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import java.util.Arrays;
 
 /**
@@ -37,8 +38,10 @@ final class ScanLocks {
     this.gaps = isolation.locksGaps();
     this.clustered = index.def().primary();
     boolean point = range.low() != null && Arrays.deepEquals(range.low(), range.high());
-    // A lookup in a prefix index reads the entries that start with a text.
-    this.equality = point || endsWithOpenText(range.high());
+    // A lookup in a prefix index reads the entries that start with a text, and one in a SPATIAL
+    // index reads those within a cell. The entry after a cell can belong to a distant row.
+    this.equality =
+        point || endsWithOpenText(range.high()) || index.def().kind() == IndexKind.SPATIAL;
     this.exactLow = range.lowInclusive() && isUniqueKey(index.def(), range.low());
     this.exactHigh = range.highInclusive() && isUniqueKey(index.def(), range.high());
     this.unique = point && exactLow;

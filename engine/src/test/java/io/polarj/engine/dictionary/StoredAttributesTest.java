@@ -2,6 +2,7 @@ package io.polarj.engine.dictionary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.schema.CellGrid;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -46,6 +47,8 @@ class StoredAttributesTest {
         List.of(
             table(true, IndexOptions.DEFAULT),
             table(false, IndexOptions.DEFAULT.withExtendedKeys(true)),
+            table(false, IndexOptions.DEFAULT.withGrid(CellGrid.PLANE)),
+            table(false, IndexOptions.DEFAULT.withGrid(CellGrid.GRADS)),
             table(false, IndexOptions.DEFAULT.withWords(new WordRules(true, true))),
             table(true, IndexOptions.DEFAULT.withWords(new WordRules(false, false))))) {
       assertThat(encoded(table)[0]).isEqualTo((byte) 3);
