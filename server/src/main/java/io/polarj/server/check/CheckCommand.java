@@ -22,6 +22,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.PolarCtrlRole;
 import io.polarj.server.role.VolumeCheck;
+import io.polarj.sql.value.geometry.CellGrids;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.store.DiskCheck;
 import java.io.IOException;
@@ -223,6 +224,11 @@ public final class CheckCommand implements Callable<Integer> {
         for (IndexDef index : KeyVersions.outdatedIndexes(table)) {
           System.out.printf(
               "  NOTE: index %s of %s.%s has key version 1; rebuild it with ALTER TABLE %s FORCE%n",
+              index.name(), schema, table.name(), name);
+        }
+        for (IndexDef index : CellGrids.emptyIndexes(table)) {
+          System.out.printf(
+              "  NOTE: SPATIAL index %s of %s.%s is empty and unused; at format level 0.5, rebuild it with ALTER TABLE %s FORCE%n",
               index.name(), schema, table.name(), name);
         }
       }

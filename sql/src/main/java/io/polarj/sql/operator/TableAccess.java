@@ -8,11 +8,11 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.schema.IndexDef;
-import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.session.monitor.StatusCounter;
 import io.polarj.sql.session.monitor.TableActivity;
+import io.polarj.sql.value.geometry.GeometryType;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -73,7 +73,13 @@ public record TableAccess(
 
   /** Whether the ranges can hold several entries of one row. */
   boolean repeatsRows() {
-    return index.kind() == IndexKind.MULTI_VALUED;
+    return switch (index.kind()) {
+      case BTREE, FULLTEXT -> false;
+      case MULTI_VALUED -> true;
+      case SPATIAL ->
+          GeometryType.of(def.columns().get(index.columns().getFirst().column()).type())
+              != GeometryType.POINT;
+    };
   }
 
   /** Returns the rows that match an outer row of a join, combined with that row's values. */

@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Reads the ranges of several indexes in turn, or those of a multi-valued index, and returns a row
- * only the first time it is found. Each branch checks the whole condition. Not thread-safe.
+ * Reads the ranges of several indexes in turn, or those of an index that repeats rows, and returns
+ * a row only the first time it is found. Each branch checks the whole condition. Not thread-safe.
  */
 final class UnionScan implements RowSource {
   private final Execution execution;

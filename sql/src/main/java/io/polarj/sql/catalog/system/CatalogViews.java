@@ -14,6 +14,7 @@ import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.text.TableDescription;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.value.geometry.CellGrids;
 import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.temporal.TimestampDefaults;
 import java.util.ArrayList;
@@ -126,7 +127,7 @@ final class CatalogViews {
       null,
       column.nullable() ? "YES" : "",
       index.kind().sqlName(),
-      "",
+      CellGrids.isEmpty(table, index) ? "empty" : "",
       index.options().comment(),
       index.options().visible() ? "YES" : "NO",
       column.hidden() ? TableDescription.expression(column) : null

@@ -17,6 +17,7 @@ import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.session.Store;
+import io.polarj.sql.value.geometry.CellGrids;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,7 +195,7 @@ public final class TableDescription {
               null,
               column.nullable() ? "YES" : "",
               index.kind().sqlName(),
-              "",
+              CellGrids.isEmpty(table, index) ? "empty" : "",
               index.options().comment(),
               index.options().visible() ? "YES" : "NO",
               column.hidden() ? expression(column) : null

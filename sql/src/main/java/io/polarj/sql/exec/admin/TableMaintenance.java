@@ -5,10 +5,12 @@ import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PartitionChange;
 import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.codec.spatial.CellKeys;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
@@ -23,6 +25,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.ddl.SpatialIndexWarnings;
 import io.polarj.sql.memory.StoredRowMemory;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.SessionCommand;
@@ -32,9 +35,11 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.geometry.CellGrids;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -137,6 +142,9 @@ final class TableMaintenance {
                 + index.name()
                 + "' has key version 1. Rebuild it with ALTER TABLE ... FORCE.");
       }
+      for (IndexDef index : CellGrids.emptyIndexes(table)) {
+        result.row(full, named, "note", SpatialIndexWarnings.empty(index));
+      }
     } else if (operation.equals("ANALYZE") && Store.of(table).has(Capability.STATISTICS)) {
       if (session.writes().readOnlyEndpoint()) {
         result.row(
@@ -175,7 +183,7 @@ final class TableMaintenance {
                   .alterTables(
                       List.of(
                           partitions.isEmpty()
-                              ? new TableChange(name, current, row -> row)
+                              ? new TableChange(name, CellGrids.assigned(current), row -> row)
                               : rebuilding(current, partitions)),
                       TableChange.Verifier.NONE,
                       WAIT_SECONDS);
@@ -197,29 +205,53 @@ final class TableMaintenance {
   private String check(TableDef definition) {
     Transaction transaction = session.transactions().require();
     Table table = Store.of(definition).open(session, definition);
-    long expected = -1;
-    for (IndexDef index : table.def().indexes()) {
-      long rows = 0;
-      try (RowCursor cursor =
-          table.scan(transaction, index, KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
-        while (cursor.next() != null) {
-          if ((++rows & 0xff) == 0) {
-            session.checkInterrupted();
+    try {
+      long expected = count(table, table.def().primary(), _ -> 1);
+      for (IndexDef index : table.def().indexes()) {
+        long rows = index.primary() ? expected : count(table, index, _ -> 1);
+        if (index.kind() == IndexKind.BTREE && rows != expected) {
+          return "index " + index.name() + " has " + rows + " rows, but the table has " + expected;
+        }
+        if (index.kind() == IndexKind.SPATIAL) {
+          long cells = count(table, table.def().primary(), row -> cells(row, index));
+          if (rows != cells) {
+            return "index "
+                + index.name()
+                + " has "
+                + rows
+                + " entries, but the table's rows have "
+                + cells
+                + " cells";
           }
         }
-      } catch (EngineException.Corruption e) {
-        return e.getMessage();
       }
-      if (index.kind() != IndexKind.BTREE) {
-        continue;
-      }
-      if (expected >= 0 && rows != expected) {
-        return "index " + index.name() + " has " + rows + " rows, but the table has " + expected;
-      }
-      expected = rows;
+    } catch (EngineException.Corruption e) {
+      return e.getMessage();
     }
     List<String> misplaced = PlacementCheck.run(table, transaction, session);
     return misplaced.isEmpty() ? null : misplaced.getFirst();
+  }
+
+  /** Sums a weight over the entries that match their rows. The scan skips all others. */
+  private long count(Table table, IndexDef index, ToIntFunction<Row> weight) {
+    long sum = 0;
+    long entries = 0;
+    Transaction transaction = session.transactions().require();
+    try (RowCursor cursor =
+        table.scan(transaction, index, KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+      for (Row row = cursor.next(); row != null; row = cursor.next()) {
+        sum += weight.applyAsInt(row);
+        if ((++entries & 0xff) == 0) {
+          session.checkInterrupted();
+        }
+      }
+    }
+    return sum;
+  }
+
+  private static int cells(Row row, IndexDef index) {
+    byte[] geometry = (byte[]) row.get(index.columns().getFirst().column());
+    return CellKeys.of(geometry, index.options().grid()).length;
   }
 
   private String check(ViewDefinition view) {

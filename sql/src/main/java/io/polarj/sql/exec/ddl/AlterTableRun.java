@@ -103,6 +103,7 @@ final class AlterTableRun {
           }
         },
         waitSeconds);
+    SpatialIndexWarnings.afterDefining(partitions.definition(), session);
     return affectedRows;
   }
 

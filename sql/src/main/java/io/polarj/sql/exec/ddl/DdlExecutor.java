@@ -36,6 +36,7 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.session.Store.Capability;
+import io.polarj.sql.value.geometry.CellGrids;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,6 +250,7 @@ public final class DdlExecutor {
             () ->
                 new ReplicaEffects(store.tables(session).catalog(), session).ofCreation(definition),
             () -> store.tables(session).createTable(stamped, waitSeconds));
+    SpatialIndexWarnings.afterDefining(definition, session);
   }
 
   private ConstraintRules rules(Store store) {
@@ -267,7 +269,7 @@ public final class DdlExecutor {
             ? system.withOptions(
                 TableOptions.withCollation(
                     Map.of(), TableOptions.collation(system, engine.catalog())))
-            : TableTriggers.NONE.attachTo(existing(create.like()));
+            : TableTriggers.NONE.attachTo(CellGrids.assigned(existing(create.like())));
     String schema = schema(create.name());
     Store store = Store.declared(create.temporary());
     if (!absent(store, schema, create.name().name(), create.ifNotExists())) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.ddl;
 
+import io.polarj.engine.schema.CellGrid;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.IndexColumn;
@@ -12,6 +13,7 @@ import io.polarj.sql.parse.ast.Statement.CreateTable;
 import io.polarj.sql.parse.ast.Statement.IndexPart;
 import io.polarj.sql.parse.ast.Statement.IndexSpec;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.value.geometry.CellGrids;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -210,13 +212,14 @@ public final class TableDefinition {
     if (spec.primary() && !spec.options().visible()) {
       throw SqlError.PK_INDEX_CANT_BE_INVISIBLE.with();
     }
+    CellGrid grid = CellGrids.of(columns.get(parts.getFirst().column()).type());
     return new IndexDef(
         0,
         name,
         spec.primary(),
         spec.primary() || spec.unique(),
         parts,
-        spec.options().withKind(kind));
+        spec.options().withKind(kind).withGrid(grid));
   }
 
   private static int ordinal(List<ColumnDef> columns, IndexPart part) {

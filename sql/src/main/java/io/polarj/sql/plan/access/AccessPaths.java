@@ -37,8 +37,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Chooses the cheapest access path for a table: a full scan, ranges of one index, a skip scan, an
- * index union, or a search of a full-text or multi-valued index. The unit of cost is one row of a
- * table scan.
+ * index union, or a search of a full-text, spatial or multi-valued index. The unit of cost is one
+ * row of a table scan.
  */
 public final class AccessPaths {
   static final double DIVE_COST = 2;
@@ -199,6 +199,7 @@ public final class AccessPaths {
     }
     paths.addAll(new IndexUnions(this, goal).paths());
     paths.addAll(arraySearches(goal, known));
+    paths.addAll(spatialSearches(goal, known));
     // All paths return the same rows, and the narrowest ranges limit their number.
     double maxRows = paths.stream().mapToDouble(AccessPath::scanned).min().orElseThrow();
     paths.replaceAll(path -> path.returningAtMost(Math.max(MIN_ROWS, maxRows)));
@@ -407,6 +408,19 @@ public final class AccessPaths {
     return paths;
   }
 
+  private List<AccessPath> spatialSearches(Goal goal, ImmutableBitSet known) {
+    List<AccessPath> paths = new ArrayList<>(0);
+    for (IndexDef index : def.indexes()) {
+      if (index.kind() == IndexKind.SPATIAL && index.options().visible() && choice.allows(index)) {
+        new SpatialSearch.Finder(def, offset, context, compilation)
+            .searches(index, goal.conditions(), known)
+            .forEach(
+                search -> paths.add(search.path(goal, rowCost(index, false), this::selectivity)));
+      }
+    }
+    return paths;
+  }
+
   private Optional<AccessPath> search(List<RexNode> conditions) {
     return conditions.stream()
         .map(condition -> MatchCondition.of(condition, def, offset, compilation))
@@ -514,6 +528,9 @@ public final class AccessPaths {
     if (path.match() instanceof ArraySearch search) {
       ranges = search.compile(compilation);
       keyUse = search.keyUse(compilation);
+    } else if (path.match() instanceof SpatialSearch search) {
+      ranges = search.compile();
+      keyUse = search.keyUse();
     }
     boolean impossible = path.size().ranges() == 0;
     if (checksContradictions(path)) {

@@ -89,7 +89,7 @@ public final class ValueEstimates {
 
   /** Makes and records the estimates while a statement is planned. One thread, one statement. */
   public static final class Recorder {
-    private record Ranges(int table, long index, int skipped, Restriction restriction) {}
+    private record Ranges(int table, long index, int skipped, Object condition) {}
 
     private final Execution peek;
     private final Map<Ranges, Optional<RangeSize>> sizes = new HashMap<>();
@@ -116,8 +116,21 @@ public final class ValueEstimates {
         Restriction restriction,
         double groups,
         Supplier<KeyPlan> plan) {
+      return size(
+          new Ranges(ordinal, index.id(), skipped, restriction), table, index, groups, plan);
+    }
+
+    /** The same for the ranges that a search reads for a condition. */
+    public Optional<RangeSize> size(
+        int ordinal, Table table, IndexDef index, RexNode condition, Supplier<KeyPlan> plan) {
+      return size(new Ranges(ordinal, index.id(), 0, condition), table, index, 1, plan);
+    }
+
+    private Optional<RangeSize> size(
+        Ranges ranges, Table table, IndexDef index, double groups, Supplier<KeyPlan> plan) {
+      int ordinal = ranges.table;
       return sizes.computeIfAbsent(
-          new Ranges(ordinal, index.id(), skipped, restriction),
+          ranges,
           _ -> {
             KeyPlan keys = plan.get();
             RangeSize size = RangeSize.measure(table, index, keys, peek);

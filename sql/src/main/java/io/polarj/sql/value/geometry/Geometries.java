@@ -51,6 +51,11 @@ public final class Geometries {
     return value;
   }
 
+  /** Whether the bytes are a geometry value with this SRID. */
+  public static boolean isValid(byte[] value, int srid) {
+    return isValid(value, GeometryType.GEOMETRY) && srid(value) == srid;
+  }
+
   private static boolean isValid(byte[] value, GeometryType type) {
     return value.length > SRID_BYTES
         && WkbCheck.isValid(ByteBuffer.wrap(value).position(SRID_BYTES), type);
