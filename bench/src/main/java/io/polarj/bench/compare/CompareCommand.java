@@ -8,6 +8,7 @@ import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.SqlErrors;
 import io.polarj.bench.jdbc.TimedWorkload;
 import io.polarj.bench.jdbc.Workload;
+import io.polarj.bench.spatial.SpatialWorkload;
 import io.polarj.bench.sysbench.SysbenchOptions;
 import io.polarj.bench.tpcc.TpccOptions;
 import io.polarj.bench.tpch.TpchOptions;
@@ -66,7 +67,7 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "oltp_point_select,oltp_read_only,oltp_read_write,oltp_write_only,tpcc",
       description =
-          "tpcc, tpch, large_table, everyday and any sysbench tests (default: ${DEFAULT-VALUE}).")
+          "tpcc, tpch, large_table, everyday, spatial and any sysbench tests (default: ${DEFAULT-VALUE}).")
   private List<String> workloadNames;
 
   @Option(
@@ -115,6 +116,13 @@ public final class CompareCommand implements Callable<Integer> {
       defaultValue = "100000",
       description = "Rows of the everyday workload's main table (default: ${DEFAULT-VALUE}).")
   private int everydaySize;
+
+  @Option(
+      names = "--spatial-size",
+      paramLabel = "ROWS",
+      defaultValue = "1000000",
+      description = "Points in each table of the spatial workload (default: ${DEFAULT-VALUE}).")
+  private int spatialSize;
 
   @Mixin private SysbenchOptions sysbench;
   @Mixin private TpccOptions tpcc;
@@ -237,11 +245,13 @@ public final class CompareCommand implements Callable<Integer> {
     available.add(tpcc.workload(arguments));
     int rows = arguments.between(1, 1_000_000_000, largeTableSize, "--large-table-size");
     int orders = arguments.between(1000, 10_000_000, everydaySize, "--everyday-size");
+    int points = arguments.between(1000, 100_000_000, spatialSize, "--spatial-size");
     List<TimedWorkload> timed =
         List.of(
             sysbench.largeTable(rows, arguments),
             tpch.workload(arguments),
-            new EverydayWorkload(orders));
+            new EverydayWorkload(orders),
+            new SpatialWorkload(points));
     List<String> names =
         Stream.concat(
                 available.stream().map(Workload::name), timed.stream().map(TimedWorkload::name))

@@ -119,6 +119,33 @@ class CompareTest {
   }
 
   @Test
+  void spatialQueriesFindTheSamePointsInBothEngines(@TempDir Path data) throws Exception {
+    Path json = directory.resolve("report.json");
+    try (TestServer server = new TestServer(data)) {
+      int exitCode =
+          bench(
+              "compare",
+              "a=" + server.endpoint("first").url(),
+              "b="
+                  + server.endpoint("second").url()
+                  + "?sessionVariables=default_storage_engine=XENGINE",
+              "--workloads=spatial",
+              "--spatial-size=1000",
+              "--rounds=1",
+              "--warmup=0",
+              "--report=" + directory.resolve("report.html"),
+              "--json=" + json);
+      assertThat(exitCode).as("%s", errors).isZero();
+    }
+    assertThat(
+            new ObjectMapper()
+                .readTree(json.toFile())
+                .at("/timings/0/steps/0/series/1/result")
+                .asText())
+        .matches("[1-9]\\d+ rows, .*");
+  }
+
+  @Test
   void spaceIsReportedForBothEnginesOfOneServer(@TempDir Path data) throws Exception {
     try (TestServer server = new TestServer(data)) {
       Path json = data.resolve("results.json");
