@@ -35,7 +35,9 @@ LOAD DATA LOCAL INFILE 'f' INTO TABLE t FIELDS TERMINATED BY ';' OPTIONALLY ENCL
 = rows 7
 = warning 1261: Row 7 doesn't contain data for all columns
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t CHARACTER SET latin1 COLUMNS TERMINATED BY ',' /* file:8,M\374ller\200,8\r\n*/;
+differs: a warning names the line ends
 = rows 1
+= warning 1105: The file's lines end with CRLF, but the statement expects LF. Use LINES TERMINATED BY '\\r\\n'
 LOAD DATA LOCAL INFILE 'f' INTO TABLE t FIELDS TERMINATED BY ',' /* file:9,ok,9\n10,M\374ller,10\n*/;
 differs: the message names the column, the row and the remedy
 = error 1300 HY000: Invalid utf8mb4 character string for column 's' at row 2: '\\xFCller'. Name the file's encoding with CHARACTER SET

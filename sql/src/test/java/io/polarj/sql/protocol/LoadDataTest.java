@@ -16,6 +16,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +55,11 @@ class LoadDataTest {
 
   /** Sends one byte per packet, without the packet that ends the file. */
   private static void begin(RawClient client, String content) throws IOException {
-    client.send(0, RawClient.command(RawClient.QUERY).writeBytes(LOAD.getBytes(UTF_8)));
+    begin(client, LOAD, content);
+  }
+
+  private static void begin(RawClient client, String sql, String content) throws IOException {
+    client.send(0, RawClient.command(RawClient.QUERY).writeBytes(sql.getBytes(UTF_8)));
     assertThat(ByteBufUtil.hexDump(client.read())).isEqualTo("fb66");
     int sequence = 2;
     for (byte value : content.getBytes(UTF_8)) {
@@ -65,6 +70,50 @@ class LoadDataTest {
   private static RawClient.Reply load(RawClient client, String content) throws IOException {
     begin(client, content);
     return client.call(Unpooled.buffer());
+  }
+
+  /** Sends one byte per packet, and returns the statement's error and its warnings. */
+  private static String diagnostics(String clauses, String content) throws IOException {
+    try (RawClient client = uploader()) {
+      String sql = "LOAD DATA LOCAL INFILE 'f' REPLACE INTO TABLE t FIELDS TERMINATED BY ',' ";
+      begin(client, sql + clauses, content);
+      String error = client.call(Unpooled.buffer()).message();
+      client.run("GET DIAGNOSTICS CONDITION 1 @first = MESSAGE_TEXT");
+      return error + client.run("SELECT COALESCE(@first, '')").values().getFirst();
+    }
+  }
+
+  @Test
+  void lineEndsThatContradictTheStatementAreNamed() throws IOException {
+    Map<String, String> ends = Map.of("LF", "\n", "CRLF", "\r\n", "CR", "\r");
+    for (String inFile : ends.keySet()) {
+      String end = ends.get(inFile);
+      String remedy = "'" + end.replace("\r", "\\r").replace("\n", "\\n") + "'";
+      for (String stated : ends.keySet()) {
+        for (String content : List.of("id,s;1,a;2,b;", "id,s;1,\"a\";2,\"b\"")) {
+          String clauses =
+              "ENCLOSED BY '\"' LINES TERMINATED BY '" + ends.get(stated) + "' IGNORE 1 LINES";
+          String reported = diagnostics(clauses, content.replace(";", end));
+          if (stated.equals(inFile)) {
+            assertThat(reported).doesNotContain("end");
+          } else {
+            assertThat(reported)
+                .contains("end with %s, but the statement expects %s.".formatted(inFile, stated))
+                .contains("LINES TERMINATED BY " + remedy);
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void mixedLineEndsAreNamedButLineEndsWithinValuesAreNot() throws IOException {
+    assertThat(diagnostics("", "1,a\n2,b\r\n")).contains("Row 2 ends with CRLF");
+    assertThat(diagnostics("ENCLOSED BY '\"'", "1,a\n2,\"b\"\r\n"))
+        .contains("Row 2 ends with CRLF");
+    assertThat(diagnostics("ENCLOSED BY '\"'", "1,\"a\r\nb\r\"\n2,b\\r\n3,c\rd\n"))
+        .doesNotContain("end");
+    assertThat(diagnostics("LINES TERMINATED BY '\\r\\n'", "1,a\nb\r\n")).doesNotContain("end");
   }
 
   @Test

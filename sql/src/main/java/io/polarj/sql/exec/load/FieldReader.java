@@ -43,6 +43,11 @@ public final class FieldReader {
   private boolean escapedN;
   private boolean lineEnded;
 
+  /** The field's length after its last escape sequence. */
+  private int escapeEnd;
+
+  private boolean strayCarriageReturn;
+
   /**
    * {@code onGrowth} gets each new size of the field buffer first, and may refuse it by throwing.
    */
@@ -121,6 +126,8 @@ public final class FieldReader {
     }
     length = 0;
     escapedN = false;
+    escapeEnd = 0;
+    strayCarriageReturn = false;
     boolean quoted = accept(format.quote());
     while (available(1)) {
       if (length > maxFieldBytes) {
@@ -133,8 +140,11 @@ public final class FieldReader {
         if (!accept(format.quote()) && acceptTerminator()) {
           return result(true);
         }
+        strayCarriageReturn |= lineEnd.equals("\n") && lookingAt("\r\n");
         append(format.quote().charAt(0));
       } else if (!quoted && acceptTerminator()) {
+        strayCarriageReturn =
+            lineEnded && lineEnd.equals("\n") && length > escapeEnd && field[length - 1] == '\r';
         return result(false);
       } else {
         copyCharacter();
@@ -147,6 +157,11 @@ public final class FieldReader {
       restoreOpeningQuote();
     }
     return result(false);
+  }
+
+  /** Whether the last field took in the CR of a CRLF, where the statement expects only LF. */
+  public boolean hadStrayCarriageReturn() {
+    return strayCarriageReturn;
   }
 
   /** The bytes of the last {@link Result#VALUE}. */
@@ -194,6 +209,7 @@ public final class FieldReader {
           case 'Z' -> 0x1a;
           default -> escaped;
         });
+    escapeEnd = length;
     return true;
   }
 

@@ -8,6 +8,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.load.FieldReader;
+import io.polarj.sql.exec.load.LineEndCheck;
 import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.metadata.variable.Variables;
@@ -39,6 +40,7 @@ final class LoadRun {
   private final Session session;
   private final CharacterSet charset;
   private final TextCodec codec;
+  private final LineEndCheck lineEnds;
   private final FieldReader reader;
   private final InsertRun rows;
   private final List<Destination> destinations = new ArrayList<>();
@@ -48,6 +50,9 @@ final class LoadRun {
 
   private int rowNumber;
 
+  /** The first sign that the file's line ends are not the statement's, or null. */
+  private String lineEndProblem;
+
   LoadRun(LoadData statement, InsertPlan plan, InputStream file, Execution execution) {
     this.statement = statement;
     target = plan.target();
@@ -56,9 +61,10 @@ final class LoadRun {
     charset = LoadPlan.charset(statement, session);
     codec = TextCodec.of(charset);
     copies = session.writes().replicating() && charset == CharacterSet.BINARY;
+    lineEnds = new LineEndCheck(file, statement.format());
     reader =
         new FieldReader(
-            file,
+            lineEnds,
             statement.format(),
             charset,
             Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
@@ -92,6 +98,9 @@ final class LoadRun {
       rowNumber++;
       for (Destination destination : destinations) {
         Object value = read(destination);
+        if (reader.hadStrayCarriageReturn() && !takesBytes(destination)) {
+          warnOfLineEnds(lineEnds.mismatch().orElseGet(this::mixedLineEnds));
+        }
         LargeValues.expect(destination, LargeValues.length(value), execution);
         if (destination.column() == null) {
           session.variables().user(destination.name(), LoadPlan.variable(value, charset));
@@ -103,13 +112,42 @@ final class LoadRun {
       if (reader.endLine()) {
         report(SqlError.TOO_MANY_FIELDS, rowNumber);
       }
+      lineEnds.mismatch().ifPresent(this::warnOfLineEnds);
     }
+    lineEnds.mismatch().ifPresent(this::warnOfLineEnds);
+  }
+
+  private String mixedLineEnds() {
+    return "Row %d ends with CRLF, but the statement expects LF, so the CR was read as data. Give all lines of the file the same end"
+        .formatted(rowNumber);
+  }
+
+  /** Warns once, and early, so that max_error_count does not drop the warning. */
+  private void warnOfLineEnds(String problem) {
+    if (lineEndProblem == null && !copies) {
+      lineEndProblem = problem;
+      session.warnings().warn(SqlError.UNKNOWN, problem);
+    }
+  }
+
+  /** Adds the likely cause to an error about the file's data. */
+  private SqlException explained(SqlException e) {
+    boolean aboutData =
+        e.sqlState().matches("(01|22).*")
+            || e.code() == SqlError.TRUNCATED_WRONG_VALUE_FOR_FIELD.code()
+            || e.error() == SqlError.FIELD_TOO_LARGE;
+    String problem = lineEnds.mismatch().orElse(lineEndProblem);
+    return problem == null || !aboutData
+        ? e
+        : new SqlException(e.error(), e.sqlState(), e.getMessage() + ". " + problem, e);
   }
 
   void run(ResultSink sink) throws IOException {
     try (rows) {
       loadRows();
       rows.finish();
+    } catch (SqlException e) {
+      throw explained(e);
     }
     boolean replaces = target.mode() == InsertMode.REPLACE;
     sink.ok(
@@ -203,12 +241,17 @@ final class LoadRun {
     return column.type().kind() == TypeKind.TIMESTAMP ? session.statementTime() : NewRow.ZERO;
   }
 
-  private Object decode(byte[] bytes, Destination destination) {
+  private boolean takesBytes(Destination destination) {
     ColumnType type = destination.column() == null ? null : destination.column().type();
-    if (charset == CharacterSet.BINARY
-        || (type != null && (MySqlTypes.isBinary(type) || type.kind() == TypeKind.BIT))) {
+    return charset == CharacterSet.BINARY
+        || (type != null && (MySqlTypes.isBinary(type) || type.kind() == TypeKind.BIT));
+  }
+
+  private Object decode(byte[] bytes, Destination destination) {
+    if (takesBytes(destination)) {
       return bytes;
     }
+    ColumnType type = destination.column() == null ? null : destination.column().type();
     String text = codec.decode(bytes);
     if (codec.firstInvalid(text) >= 0) {
       throw SqlError.FIELD_ENCODING.with(
