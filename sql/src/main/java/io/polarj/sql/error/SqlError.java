@@ -724,6 +724,7 @@ public enum SqlError implements ErrorCode {
       1406,
       "22001",
       "Data too long for column '%s' at row %d: the field exceeds max_allowed_packet. Check the quotes and terminators"),
+  INVALID_USER_ATTRIBUTE(3982, "HY000", "The user attribute must be a valid JSON object"),
   BYTE_ORDER_MARK(1105, "HY000", "The file's byte order mark was loaded into column '%s' at row 1"),
   LOCAL_FILES_DISABLED(
       3948,

@@ -22,6 +22,7 @@ import io.polarj.sql.parse.ast.AccountCommand.UserSpec;
 import io.polarj.sql.parse.ast.AccountReference;
 import io.polarj.sql.parse.ast.SqlOption;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.value.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.List;
@@ -231,7 +232,9 @@ final class AccountParser {
     Boolean ssl = null;
     Boolean locked = null;
     Map<ResourceLimit, Long> limits = new EnumMap<>(ResourceLimit.class);
-    while (tokens.peek().kind() == TokenKind.WORD) {
+    while (tokens.peek().kind() == TokenKind.WORD
+        && !tokens.peek().is("COMMENT")
+        && !tokens.peek().is("ATTRIBUTE")) {
       if (tokens.acceptAll("REQUIRE", "SSL")) {
         ssl = true;
       } else if (tokens.acceptAll("REQUIRE", "NONE")) {
@@ -253,7 +256,16 @@ final class AccountParser {
             "the account option " + tokens.peek().upper() + second);
       }
     }
-    return new LoginOptions(ssl, locked, limits);
+    return new LoginOptions(ssl, locked, limits, attribute());
+  }
+
+  private String attribute() {
+    if (tokens.accept("COMMENT")) {
+      StringBuilder json = new StringBuilder("{\"comment\": ");
+      JsonText.quote(tokens.quotedString(), json);
+      return json.append('}').toString();
+    }
+    return tokens.accept("ATTRIBUTE") ? tokens.quotedString() : null;
   }
 
   private boolean acceptOption(String option) {

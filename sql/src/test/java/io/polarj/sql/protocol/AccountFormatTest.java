@@ -42,8 +42,9 @@ class AccountFormatTest {
   private void assertFormerFormat() {
     assertThat(server.engine.catalog().objects().definitions().values())
         .isNotEmpty()
-        .allSatisfy(
-            json -> assertThat(json).doesNotContain("SYSTEM_USER", "ALLOW_NONEXISTENT", "version"));
+        .allSatisfy(json ->
+            assertThat(json)
+                .doesNotContain("SYSTEM_USER", "ALLOW_NONEXISTENT", "version", "attribute"));
   }
 
   @Test
@@ -69,6 +70,7 @@ class AccountFormatTest {
     assertThat(root.query("GRANT SYSTEM_USER ON *.* TO other").message())
         .contains("SYSTEM_USER", "polarj upgrade finalize");
     assertThat(root.query("REVOKE SYSTEM_USER ON *.* FROM admin").error()).isEqualTo(1235);
+    assertThat(root.query("ALTER USER other COMMENT 'c'").message()).contains("comment", "0.5");
     root.run("GRANT SET_ANY_DEFINER ON *.* TO other");
     root.run("REVOKE FILE ON *.* FROM admin");
     root.run("RENAME USER other TO renamed");

@@ -91,6 +91,9 @@ class AccountDumpTest {
                   random.nextInt(3),
                   random.nextInt(3),
                   random.nextBoolean() ? "LOCK" : "UNLOCK"));
+      if (i % 3 == 1) {
+        script.append("ALTER USER %s COMMENT 'it''s \\\\ \"%d\"';\n".formatted(name(i), i));
+      }
       for (Level level : Level.values()) {
         List<Privilege> possible = Privilege.all(level);
         String privileges =
@@ -142,7 +145,9 @@ class AccountDumpTest {
           target,
           OBJECTS + randomAccounts(new Random(1)) + "DROP USER " + name(0) + ", " + name(5));
       sql(target, "USE mysql;\n" + dump);
-      assertThat(sql(target, describe)).contains("polarj_sha256").isEqualTo(sql(describe));
+      assertThat(sql(target, describe))
+          .contains("polarj_sha256", "ATTRIBUTE '{\"comment\"")
+          .isEqualTo(sql(describe));
     }
   }
 

@@ -6,6 +6,7 @@ import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.AccountCatalog;
 import io.polarj.sql.metadata.account.Grant;
 import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.account.Resource.Level;
 import io.polarj.sql.session.Session;
@@ -24,9 +25,12 @@ record GrantViews(Catalog catalog) {
     tables.add(
         VirtualTable.named("USER_ATTRIBUTES")
             .namedRows(session ->
-                visible(session)
+                accounts(session)
+                    .filter(account -> seesAttribute(session.privileges(), account))
                     .map(account ->
-                        Row.of("USER", account.name().user()).and("HOST", account.name().host()))));
+                        Row.of("USER", account.name().user())
+                            .and("HOST", account.name().host())
+                            .and("ATTRIBUTE", account.login().attribute()))));
     for (GrantTable table : GrantTable.values()) {
       tables.add(
           VirtualTable.in(SystemSchemas.MYSQL, table.name())
@@ -46,6 +50,13 @@ record GrantViews(Catalog catalog) {
         session.privileges().allows(Privilege.SELECT, Resource.database(SystemSchemas.MYSQL));
     return accounts(session)
         .filter(account -> all || account.name().equals(session.privileges().account()));
+  }
+
+  private static boolean seesAttribute(Privileges reader, Account account) {
+    return account.name().equals(reader.account())
+        || reader.allows(Privilege.SELECT, Resource.table(SystemSchemas.MYSQL, "user"))
+        || (reader.allowsGlobal(Privilege.CREATE_USER)
+            && (!account.isSystemUser() || reader.allowsGlobal(Privilege.SYSTEM_USER)));
   }
 
   private VirtualTable privileges(String name, Level level) {

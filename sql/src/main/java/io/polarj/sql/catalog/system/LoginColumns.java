@@ -1,16 +1,16 @@
 package io.polarj.sql.catalog.system;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.CachingSha2Hash;
 import io.polarj.sql.metadata.account.Credentials;
 import io.polarj.sql.metadata.account.ResourceLimit;
+import io.polarj.sql.value.json.JsonText;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +26,8 @@ final class LoginColumns {
    */
   private static final String SHA256 = "polarj_sha256";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** The attribute that holds the COMMENT and ATTRIBUTE of the account. */
+  private static final String METADATA = "metadata";
 
   private static final Map<ResourceLimit, String> LIMITS =
       Map.of(
@@ -48,12 +49,16 @@ final class LoginColumns {
             .and("password_expired", role)
             .and("account_locked", login.locked());
     login.limits().forEach((limit, value) -> row.and(LIMITS.get(limit), value));
-    return credentials.sha256().isEmpty() || !credentials.importedHash().isEmpty()
-        ? row
-        : row.and(
-            "User_attributes",
-            "{\"%s\": {\"%s\": \"%s\"}}"
-                .formatted(SHA256, credentials.nativeHash(), credentials.sha256()));
+    StringJoiner attributes = new StringJoiner(", ", "{", "}").setEmptyValue("");
+    if (login.attribute() != null) {
+      attributes.add("\"%s\": %s".formatted(METADATA, login.attribute()));
+    }
+    if (!credentials.sha256().isEmpty() && credentials.importedHash().isEmpty()) {
+      attributes.add(
+          "\"%s\": {\"%s\": \"%s\"}"
+              .formatted(SHA256, credentials.nativeHash(), credentials.sha256()));
+    }
+    return attributes.length() == 0 ? row : row.and("User_attributes", attributes.toString());
   }
 
   static Account.Login login(Row row, Consumer<String> unsupported) {
@@ -74,7 +79,8 @@ final class LoginColumns {
         passwordKnown ? credentials(hash, attributes) : Credentials.UNKNOWN,
         !row.text("ssl_type").isEmpty(),
         row.flag("account_locked") || obstacle != null,
-        limits);
+        limits,
+        attributes.path(METADATA).isObject() ? JsonText.print(attributes.get(METADATA)) : null);
   }
 
   private static boolean hasKnownPassword(String plugin, String hash) {
@@ -111,10 +117,6 @@ final class LoginColumns {
   }
 
   private static JsonNode attributes(Row row) {
-    try {
-      return JSON.readTree(Objects.toString(row.text("User_attributes"), "{}"));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("A JSON column holds valid JSON", e);
-    }
+    return JsonText.parsePrinted(Objects.toString(row.text("User_attributes"), "{}"));
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlError;
@@ -25,6 +26,8 @@ import io.polarj.sql.parse.ast.AccountCommand.UserSpec;
 import io.polarj.sql.parse.ast.AccountReference;
 import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.value.json.JsonDocuments;
+import io.polarj.sql.value.json.JsonText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -159,7 +162,33 @@ final class AccountChanges {
         Objects.requireNonNullElse(user.credentials(), old.credentials()),
         Objects.requireNonNullElse(options.requireSsl(), old.requireSsl()),
         Objects.requireNonNullElse(options.locked(), old.locked()),
-        limits);
+        limits,
+        options.attribute() == null
+            ? old.attribute()
+            : merged(old.attribute(), options.attribute()));
+  }
+
+  private String merged(String old, String given) {
+    JsonNode patch;
+    try {
+      patch = JsonText.parse(given);
+    } catch (JsonText.Invalid _) {
+      throw SqlError.INVALID_USER_ATTRIBUTE.with();
+    }
+    if (!patch.isObject()) {
+      throw SqlError.INVALID_USER_ATTRIBUTE.with();
+    }
+    session
+        .services()
+        .engine()
+        .requireFormat(FormatLevel.V0_5, "An account's comment or attribute");
+    if (old == null) {
+      return JsonText.print(patch);
+    }
+    // As in MySQL, a merge also removes the nulls of the present attribute.
+    JsonNode present =
+        JsonDocuments.patched(JsonText.parsePrinted("{}"), JsonText.parsePrinted(old));
+    return JsonText.print(JsonDocuments.patched(present, patch));
   }
 
   private void drop(DropUser drop, AccountReference user) {

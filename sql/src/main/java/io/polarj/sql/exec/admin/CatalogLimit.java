@@ -39,6 +39,7 @@ public final class CatalogLimit {
       case Statement.AlterTable alter -> alter.actions().stream().anyMatch(CatalogLimit::grows);
       case AccountCommand.ChangePrivileges change -> !change.revoke();
       case AccountCommand.ChangeRoles change -> !change.revoke();
+      case AccountCommand.AlterUser alter -> alter.options().attribute() != null;
       case AccountCommand.SetDefaultRole set ->
           set.roles().allExcept() || !set.roles().names().isEmpty();
       case ProgramDdl.AlterEvent alter -> alter.body() != null || alter.options().comment() != null;

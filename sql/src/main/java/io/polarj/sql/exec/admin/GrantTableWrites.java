@@ -237,6 +237,9 @@ final class GrantTableWrites {
     if (!account.login().credentials().importedHash().isEmpty()) {
       storage.requireFormat(FormatLevel.V0_3, "A caching_sha2_password hash");
     }
+    if (account.login().attribute() != null) {
+      storage.requireFormat(FormatLevel.V0_5, "An account's comment or attribute");
+    }
     return storage.formatLevel().atLeast(FormatLevel.V0_3)
         ? account
         : AccountCatalog.inFormerFormat(account);

@@ -19,15 +19,17 @@ public record Account(
     Set<RoleGrant> roles,
     Set<AccountName> defaultRoles) {
   /**
-   * The conditions for logging in.
+   * The conditions for logging in, and the rest of what ALTER USER sets.
    *
    * @param limits only those above zero. Release 0.2 cannot read an account that has any.
+   * @param attribute a JSON object, or null. Release 0.4 cannot read an account that has one.
    */
   public record Login(
       Credentials credentials,
       boolean requireSsl,
       boolean locked,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<ResourceLimit, Long> limits) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<ResourceLimit, Long> limits,
+      @JsonInclude(JsonInclude.Include.NON_NULL) String attribute) {
     public Login {
       SortedMap<ResourceLimit, Long> set = new TreeMap<>(limits == null ? Map.of() : limits);
       set.values().removeIf(limit -> limit == 0);
@@ -35,7 +37,7 @@ public record Account(
     }
 
     public Login(Credentials credentials, boolean requireSsl, boolean locked) {
-      this(credentials, requireSsl, locked, Map.of());
+      this(credentials, requireSsl, locked, Map.of(), null);
     }
   }
 

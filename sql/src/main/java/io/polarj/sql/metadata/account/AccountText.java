@@ -97,7 +97,14 @@ public final class AccountText {
         + (account.defaultRoles().isEmpty() ? "" : " DEFAULT ROLE " + names(account.defaultRoles()))
         + (login.requireSsl() ? " REQUIRE SSL" : " REQUIRE NONE")
         + limits(login)
-        + (login.locked() ? " ACCOUNT LOCK" : " ACCOUNT UNLOCK");
+        + (login.locked() ? " ACCOUNT LOCK" : " ACCOUNT UNLOCK")
+        + attribute(login.attribute());
+  }
+
+  private static String attribute(String json) {
+    return json == null
+        ? ""
+        : " ATTRIBUTE '" + json.replace("\\", "\\\\").replace("'", "\\'") + "'";
   }
 
   private static String limits(Account.Login login) {

@@ -89,12 +89,17 @@ public sealed interface AccountCommand extends Statement.Command {
   /** {@code credentials} is null without IDENTIFIED. */
   record UserSpec(AccountReference user, Credentials credentials) {}
 
-  /** Null, like a limit that is not listed, means unchanged. */
-  record LoginOptions(Boolean requireSsl, Boolean locked, Map<ResourceLimit, Long> limits) {
+  /**
+   * Null, like a limit that is not listed, means unchanged.
+   *
+   * @param attribute the JSON object of ATTRIBUTE or COMMENT, which is merged into the present one
+   */
+  record LoginOptions(
+      Boolean requireSsl, Boolean locked, Map<ResourceLimit, Long> limits, String attribute) {
     public static final LoginOptions NONE = new LoginOptions(null, null);
 
     public LoginOptions(Boolean requireSsl, Boolean locked) {
-      this(requireSsl, locked, Map.of());
+      this(requireSsl, locked, Map.of(), null);
     }
   }
 
