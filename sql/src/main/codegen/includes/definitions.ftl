@@ -418,7 +418,7 @@ ColumnBuilder Column(List<AlterAction> elements) :
         ( <UNSIGNED> { column.unsigned(); } | <ZEROFILL> { column.zerofill(); } | <SIGNED> )
         { typeAttribute(Outline.Kind.SIGN, column.takesSign(), token); }
     )*
-    ( CharacterSet(column) )*
+    { CharacterSets(column); }
     ( ColumnAttribute(column, elements) )*
     { outline().add(Outline.Kind.COLUMN, name, spanFrom(first)); return column; }
 }
@@ -432,22 +432,20 @@ JAVACODE void typeAttribute(Outline.Kind kind, boolean applies, Token first)
     }
 }
 
-void CharacterSet(ColumnBuilder column) :
+JAVACODE void CharacterSets(ColumnBuilder column)
 {
-    final Token first = getToken(1);
-    final String charset;
-}
-{
-    (
-        CharacterSetWords() charset = Word() { column.charset(charset); }
-    |
-        <ASCII> { column.charset("latin1"); }
-    |
-        <UNICODE> { column.charset("ucs2"); }
-    |
-        <BINARY> { column.binary(); }
-    )
-    { typeAttribute(Outline.Kind.CHARSET, column.takesCollation(), first); }
+    while (true) {
+        final Token first = getToken(1);
+        final String charset = CharacterSetOfType();
+        if (charset != null) {
+            column.charset(charset);
+        } else if (skipWords("BINARY")) {
+            column.binary();
+        } else {
+            return;
+        }
+        typeAttribute(Outline.Kind.CHARSET, column.takesCollation(), first);
+    }
 }
 
 void ColumnAttribute(ColumnBuilder column, List<AlterAction> elements) :

@@ -49,8 +49,9 @@ JAVACODE JsonColumn JsonTableColumn() {
     if (!skipWords("SIGNED") && skipWords("UNSIGNED")) {
         builder.unsigned();
     }
-    if (skipWords("CHARACTER", "SET") || skipWords("CHARSET")) {
-        builder.charset(Word());
+    final String charset = CharacterSetOfType();
+    if (charset != null) {
+        builder.charset(charset);
     }
     if (skipWords("COLLATE")) {
         builder.collation(Word());

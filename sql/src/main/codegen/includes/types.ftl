@@ -72,8 +72,11 @@ SqlDataTypeSpec MySqlCastType() :
     |
         <UNSIGNED> [ <INTEGER> | <INT> ] { type = MySqlTypes.UNSIGNED_BIGINT; }
     |
-        written = MySqlDataType() [ CharacterSetWords() charset = Word() ] [ <BINARY> { binary = true; } ]
+        written = MySqlDataType()
         {
+            binary = skipWords("BINARY");
+            charset = CharacterSetOfType();
+            binary = binary || skipWords("BINARY");
             type = written.cast(charset);
             require(type != null);
             if (binary) {
@@ -82,6 +85,15 @@ SqlDataTypeSpec MySqlCastType() :
         }
     )
     { return CastType.spec(type, pos); }
+}
+
+/** The character set after a type, or a word that stands for one. Null if neither follows. */
+JAVACODE String CharacterSetOfType()
+{
+    if (skipWords("CHARACTER", "SET") || skipWords("CHAR", "SET") || skipWords("CHARSET")) {
+        return Word();
+    }
+    return skipWords("ASCII") ? "latin1" : skipWords("UNICODE") ? "ucs2" : skipWords("BYTE") ? "binary" : null;
 }
 
 void CharacterSetWords() :

@@ -24,6 +24,7 @@ final class DeclarationParser {
       Set.of(
           "ASCII",
           "BINARY",
+          "BYTE",
           "CHAR",
           "CHARACTER",
           "PRECISION",
@@ -32,6 +33,7 @@ final class DeclarationParser {
           "UNSIGNED",
           "VARBINARY",
           "VARCHAR",
+          "VARCHARACTER",
           "VARYING",
           "ZEROFILL");
 

@@ -538,7 +538,6 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
       case "MEMBER" -> ahead(1).is("OF") ? KINDS.get(word) : -1;
       case "ROLLUP" -> after("WITH") ? KINDS.get(word) : -1;
       case "QUICK" -> after("DELETE") || after("LOW_PRIORITY") ? KINDS.get(word) : -1;
-      case "CHARSET" -> afterCharacterType() ? KINDS.get(word) : -1;
       default -> -1;
     };
   }
@@ -556,11 +555,6 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
           case "=", "<>", "!=", "<", "<=", ">", ">=" -> true;
           default -> false;
         };
-  }
-
-  private boolean afterCharacterType() {
-    Token type = before(1).isOperator(")") ? before(4) : before(1);
-    return type.is("CHAR") || type.is("NCHAR") || type.is("CHARACTER") || type.is("VARCHAR");
   }
 
   /** Whether the previous token ends an operand, so that an operator or a clause must follow. */

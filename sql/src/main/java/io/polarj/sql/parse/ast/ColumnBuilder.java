@@ -74,7 +74,7 @@ public final class ColumnBuilder {
   }
 
   public void unsigned() {
-    if (takesSign() && !type.zerofill()) {
+    if (takesSign() && type.kind() != TypeKind.YEAR && !type.zerofill()) {
       type = unsignedType(type.length());
     }
   }

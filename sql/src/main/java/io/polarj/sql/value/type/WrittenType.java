@@ -44,9 +44,9 @@ public record WrittenType(String name, int size, int scale, List<String> members
     put(TypeKind.BIGINT, 0, 20, "SERIAL");
     put(TypeKind.DECIMAL, 2, 10, "DECIMAL", "DEC", "NUMERIC", "FIXED");
     put(TypeKind.FLOAT, 2, 0, "FLOAT", "FLOAT4");
-    put(TypeKind.DOUBLE, 2, 0, "DOUBLE", "DOUBLE PRECISION", "REAL", "FLOAT8");
+    put(TypeKind.DOUBLE, 2, 0, "DOUBLE", "DOUBLE PRECISION", "REAL", "FLOAT8", "FLOAT8 PRECISION");
     put(TypeKind.BIT, 1, 1, "BIT");
-    put(TypeKind.YEAR, 1, 4, "YEAR");
+    put(TypeKind.YEAR, 1, 4, "YEAR", "SQL_TSI_YEAR");
     put(TypeKind.DATE, 0, 0, "DATE");
     put(TypeKind.TIME, 1, 0, "TIME");
     put(TypeKind.DATETIME, 1, 0, "DATETIME");
@@ -56,9 +56,11 @@ public record WrittenType(String name, int size, int scale, List<String> members
     put(TypeKind.VARCHAR, 1, NONE, "VARCHAR", "VARCHARACTER", "CHAR VARYING", "CHARACTER VARYING");
     put(TypeKind.VARCHAR, 1, NONE, "NVARCHAR", "NCHAR VARYING", "NATIONAL VARCHAR");
     put(TypeKind.VARCHAR, 1, NONE, "NATIONAL CHAR VARYING", "NATIONAL CHARACTER VARYING");
+    put(TypeKind.VARCHAR, 1, NONE, "NCHAR VARCHAR", "NCHAR VARCHARACTER", "NATIONAL VARCHARACTER");
     put(TypeKind.TINYTEXT, 0, 0, "TINYTEXT");
     put(TypeKind.TEXT, 1, 0, "TEXT");
-    put(TypeKind.MEDIUMTEXT, 0, 0, "MEDIUMTEXT", "LONG", "LONG VARCHAR");
+    put(TypeKind.MEDIUMTEXT, 0, 0, "MEDIUMTEXT", "LONG", "LONG VARCHAR", "LONG VARCHARACTER");
+    put(TypeKind.MEDIUMTEXT, 0, 0, "LONG CHAR VARYING", "LONG CHARACTER VARYING");
     put(TypeKind.LONGTEXT, 0, 0, "LONGTEXT");
     put(TypeKind.BINARY, 1, 1, "BINARY", "CHAR BYTE");
     put(TypeKind.VARBINARY, 1, NONE, "VARBINARY");
