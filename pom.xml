@@ -58,6 +58,7 @@
     <json-schema.version>2.0.8</json-schema.version>
     <fmpp.version>0.9.16</fmpp.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <jaxen.version>2.0.0</jaxen.version>
     <jts.version>1.20.0</jts.version>
     <geographiclib.version>2.1</geographiclib.version>
     <proj4j.version>1.4.1</proj4j.version>
@@ -172,6 +173,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema.version}</version></dependency>
+      <dependency><groupId>jaxen</groupId><artifactId>jaxen</artifactId><version>${jaxen.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.version}</version></dependency>
       <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version></dependency>

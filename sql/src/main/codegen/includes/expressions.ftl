@@ -311,7 +311,7 @@ SqlNode PostfixExpression(ExprContext exprContext) :
 }
 {
     ( LOOKAHEAD({ getToken(1).kind == CASE && getToken(2).kind != WHEN }) e = SimpleCase() | e = Expression3(exprContext) )
-    { e = variables().resolve(e); } { e = OverOpt(e); }
+    { e = XPathVariables.attach(variables().resolve(e), variables()); } { e = OverOpt(e); }
     (
         LOOKAHEAD(1)
         <COLLATE> ( <MYSQL_STRING> | <IDENTIFIER> | <BINARY> )
@@ -527,7 +527,7 @@ SqlNode MatchAgainst() :
         if (!acceptWords("IN", "NATURAL", "LANGUAGE", "MODE") && acceptWords("IN", "BOOLEAN", "MODE")) {
             mode = MatchFunction.BOOLEAN;
         } else if (acceptWords("WITH", "QUERY", "EXPANSION")) {
-            unsupported("WITH QUERY EXPANSION");
+            mode = MatchFunction.EXPANDED;
         }
     }
     <RPAREN>

@@ -221,8 +221,7 @@ SELECT MATCH (t) AGAINST (b) FROM d;
 SELECT MATCH (d.t, e.b) AGAINST ('x') FROM d, d e;
 = error 1210 HY000: Incorrect arguments to MATCH
 SELECT id FROM d WHERE MATCH (t) AGAINST ('x' WITH QUERY EXPANSION);
-differs: query expansion is not supported
-= error 1235 42000: This version of PolarJ doesn't yet support 'WITH QUERY EXPANSION'
+= id
 
 # DML and DDL.
 UPDATE d SET t = 'ripe pear pear', id = id + 10 WHERE MATCH (t) AGAINST ('pear');

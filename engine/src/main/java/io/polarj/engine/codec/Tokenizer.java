@@ -92,6 +92,12 @@ public final class Tokenizer {
         new Kind(first.type().collation().current(), index.options().words()), Tokenizer::new);
   }
 
+  /** The tokenizer that an index of that collation has by default. */
+  public static Tokenizer of(Collation collation) {
+    return BY_KIND.computeIfAbsent(
+        new Kind(collation.current(), WordRules.DEFAULT), Tokenizer::new);
+  }
+
   private static BitSet codePoints(String ranges) {
     BitSet set = new BitSet();
     for (String range : ranges.strip().split("\\s+", -1)) {

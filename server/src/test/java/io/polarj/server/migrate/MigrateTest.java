@@ -195,7 +195,7 @@ class MigrateTest {
         "CREATE TABLE old (id INT) ENGINE = MyISAM",
         "CREATE TABLE thai (c CHAR(1) CHARACTER SET tis620)",
         "CREATE TABLE child (p INT, FOREIGN KEY (p) REFERENCES shop.parents (id))",
-        "CREATE VIEW xml AS SELECT ExtractValue('<a/>', '/a') x",
+        "CREATE VIEW file AS SELECT LOAD_FILE('/absent') x",
         "CREATE TABLE days (d DATE)",
         "SET sql_mode = ALLOW_INVALID_DATES",
         "INSERT INTO days VALUES ('0000-00-00'), ('2023-02-30'), ('2023-02-28')",
@@ -207,7 +207,7 @@ class MigrateTest {
               "hard.old: MyISAM",
               "table hard.thai:",
               "foreign key to database shop",
-              "view hard.xml:",
+              "view hard.file:",
               "no database absent",
               "nothing was copied")
           .doesNotContain("0000-00-00", "2023-02-30", "hard.fine");

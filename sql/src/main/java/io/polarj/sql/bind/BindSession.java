@@ -51,6 +51,9 @@ final class BindSession {
   /** The user variables that the statement assigns, in lower case. Their reads are volatile. */
   final Set<String> assignedVariables = new HashSet<>();
 
+  /** Whether a MATCH has been bound without an index. */
+  boolean searchesWithoutIndex;
+
   private final List<PolarTable> references = new ArrayList<>();
   private final AsOfBinder times = new AsOfBinder(this);
   private boolean cacheable = true;

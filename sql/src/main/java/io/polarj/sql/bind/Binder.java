@@ -116,11 +116,10 @@ public final class Binder {
   public ViewQuery bindView(SqlNode query, BindInputs session) {
     BindSession bind = new BindSession(tables, session, List.of());
     SqlNode validated = bind.validator.viewQuery(query);
-    return new ViewQuery(
-        bind.validator,
-        validated,
+    List<ResultColumn> columns =
         new QueryBinder(bind)
-            .bind(validated, null, true).fields().stream().map(Binder::column).toList());
+            .bind(validated, null, true).fields().stream().map(Binder::column).toList();
+    return new ViewQuery(bind.validator, validated, columns, bind.searchesWithoutIndex);
   }
 
   /** Binds an expression over no table, as in SET and in column defaults. */

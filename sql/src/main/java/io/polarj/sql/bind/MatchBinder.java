@@ -10,10 +10,12 @@ import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.MatchFunction;
+import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.value.fulltext.SearchRequest;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
@@ -27,33 +29,61 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
-/** Binds MATCH ... AGAINST to the FULLTEXT index that has exactly the listed columns. */
+/**
+ * Binds MATCH ... AGAINST to the FULLTEXT index that has exactly the listed columns. Boolean mode
+ * needs none on tables that are declared MyISAM.
+ */
 record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expressions) {
   /** A column of a base table. */
-  private record Origin(TableScan scan, int column) {}
+  private record Origin(TableScan scan, int column) {
+    PolarTable table() {
+      return scan.getTable().unwrap(PolarTable.class);
+    }
+
+    boolean isMyisam() {
+      return "MyISAM".equalsIgnoreCase(table().def().options().get("ENGINE"));
+    }
+  }
 
   static boolean accepts(SqlCall call) {
     String name = Expressions.function(call);
-    return MatchFunction.NATURAL.equals(name) || MatchFunction.BOOLEAN.equals(name);
+    return name != null && MatchFunction.MODES.contains(name);
   }
 
   RexNode match(SqlCall call) {
     List<SqlNode> columns = call.getOperandList().subList(1, call.operandCount());
     List<Origin> origins = columns.stream().map(this::origin).toList();
-    if (origins.stream().map(Origin::scan).distinct().count() > 1) {
-      throw SqlError.WRONG_ARGUMENTS.with("MATCH");
-    }
-    PolarTable searched = origins.getFirst().scan().getTable().unwrap(PolarTable.class);
+    boolean oneTable = origins.stream().map(Origin::scan).distinct().count() == 1;
+    PolarTable searched = origins.getFirst().table();
     TableDef table = searched.def();
     int past = searched.asOf() == null ? SearchRequest.CURRENT : searched.asOf().ordinal();
     List<Integer> ordinals = origins.stream().map(Origin::column).toList();
-    IndexDef index = index(table, ordinals);
+    Optional<IndexDef> found = oneTable ? index(table, ordinals) : Optional.empty();
+    if (found.isEmpty()
+        && MatchFunction.BOOLEAN.equals(Expressions.function(call))
+        && origins.stream().allMatch(Origin::isMyisam)) {
+      return unindexed(call.operand(0), columns);
+    }
+    if (!oneTable) {
+      throw SqlError.WRONG_ARGUMENTS.with("MATCH");
+    }
+    IndexDef index = found.orElseThrow(SqlError.FT_MATCHING_KEY_NOT_FOUND::with);
     List<RexNode> operands = new ArrayList<>(List.of(searchText(call.operand(0))));
     for (IndexColumn part : index.columns()) {
       operands.add(expressions.bind(columns.get(ordinals.indexOf(part.column()))));
     }
     return bind.rex.makeCall(
         new MatchFunction(Expressions.function(call), table, past, index), operands);
+  }
+
+  private RexNode unindexed(SqlNode text, List<SqlNode> columns) {
+    bind.searchesWithoutIndex = true;
+    List<RexNode> operands = new ArrayList<>(List.of(searchText(text)));
+    operands.addAll(expressions.bindAll(columns));
+    return bind.rex.makeCall(
+        MySqlTypes.of(MySqlTypes.DOUBLE, true),
+        FunctionLibrary.find(MatchFunction.UNINDEXED),
+        operands);
   }
 
   private RexNode searchText(SqlNode written) {
@@ -87,13 +117,12 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
     };
   }
 
-  private static IndexDef index(TableDef table, List<Integer> ordinals) {
+  private static Optional<IndexDef> index(TableDef table, List<Integer> ordinals) {
     return table.indexes().stream()
         .filter(index -> index.kind() == IndexKind.FULLTEXT && index.options().visible())
         .filter(index -> index.columns().size() == ordinals.size())
         .filter(
             index -> index.columns().stream().allMatch(part -> ordinals.contains(part.column())))
-        .findFirst()
-        .orElseThrow(SqlError.FT_MATCHING_KEY_NOT_FOUND::with);
+        .findFirst();
   }
 }

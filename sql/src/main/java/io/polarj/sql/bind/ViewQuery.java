@@ -10,7 +10,11 @@ import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 
 /** The query of a view, validated and bound for its definition. It is never executed. */
-public record ViewQuery(MySqlValidator validator, SqlNode node, List<ResultColumn> columns) {
+public record ViewQuery(
+    MySqlValidator validator,
+    SqlNode node,
+    List<ResultColumn> columns,
+    boolean searchesWithoutIndex) {
   public boolean updatable(ViewDefinition.Algorithm algorithm) {
     return new Updatability(validator).updatable(node, algorithm);
   }

@@ -88,7 +88,7 @@ public final class TableOptions {
     return millis == null ? null : Instant.ofEpochMilli(Long.parseLong(millis));
   }
 
-  /** The engine that the table reports. MyISAM and MEMORY are only names: nothing else differs. */
+  /** The engine that the table reports. MyISAM and MEMORY are only names for the storage. */
   public static String engine(TableDef table) {
     return switch (table.options().getOrDefault("ENGINE", "").toUpperCase(Locale.ROOT)) {
       case "MYISAM" -> "MyISAM";

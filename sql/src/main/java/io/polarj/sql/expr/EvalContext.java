@@ -110,7 +110,15 @@ public class EvalContext {
 
   /** Reports a lossy conversion, either as a warning or as the statement's error. */
   public void warnOrThrow(SqlError error, Object... arguments) {
-    if (strict || settings == null) {
+    if (strict) {
+      throw error.with(arguments);
+    }
+    warn(error, arguments);
+  }
+
+  /** Warns even in strict mode. While constants are folded, it throws to end the folding. */
+  public void warn(SqlError error, Object... arguments) {
+    if (settings == null) {
       throw error.with(arguments);
     }
     session().warnings().warn(error, arguments);

@@ -18,15 +18,20 @@ import org.apache.calcite.sql.type.OperandTypes;
  * columns.
  */
 public final class MatchFunction extends SqlFunction {
-  /** The names under which the parser and the validator know the two modes. */
+  /** The names under which the parser and the validator know the modes. */
   public static final String NATURAL = "MATCH AGAINST";
 
   public static final String BOOLEAN = "MATCH AGAINST IN BOOLEAN MODE";
+  public static final String EXPANDED = "MATCH AGAINST WITH QUERY EXPANSION";
+  public static final List<String> MODES = List.of(NATURAL, BOOLEAN, EXPANDED);
+
+  /** The name of the ordinary function that searches a MyISAM table's columns without an index. */
+  public static final String UNINDEXED = "MATCH WITHOUT INDEX";
 
   private final long tableId;
   private final int past;
   private final IndexDef index;
-  private final boolean booleanMode;
+  private final SearchRequest.Mode mode;
 
   /** {@link SearchRequest} describes {@code past}. */
   public MatchFunction(String mode, TableDef table, int past, IndexDef index) {
@@ -41,7 +46,12 @@ public final class MatchFunction extends SqlFunction {
     this.tableId = table.id();
     this.past = past;
     this.index = index;
-    this.booleanMode = mode.equals(BOOLEAN);
+    this.mode =
+        switch (mode) {
+          case BOOLEAN -> SearchRequest.Mode.BOOLEAN;
+          case EXPANDED -> SearchRequest.Mode.EXPANDED;
+          default -> SearchRequest.Mode.NATURAL;
+        };
   }
 
   public IndexDef index() {
@@ -53,7 +63,7 @@ public final class MatchFunction extends SqlFunction {
     if (!(context instanceof SearchContext statement)) {
       throw SqlError.WRONG_ARGUMENTS.with("MATCH");
     }
-    return statement.search(new SearchRequest(tableId, past, index, booleanMode, (String) text));
+    return statement.search(new SearchRequest(tableId, past, index, mode, (String) text));
   }
 
   public Expr compile(List<Expr> operands) {

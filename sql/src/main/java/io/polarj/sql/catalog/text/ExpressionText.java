@@ -258,12 +258,12 @@ final class ExpressionText {
               + ","
               + list(arguments.subList(1, arguments.size()))
               + ")";
-      case MatchFunction.NATURAL, MatchFunction.BOOLEAN ->
+      case MatchFunction.NATURAL, MatchFunction.BOOLEAN, MatchFunction.EXPANDED ->
           "(match %s against (%s%s))"
               .formatted(
                   list(arguments.subList(1, arguments.size())),
                   operand(call, 0),
-                  name.equals(MatchFunction.BOOLEAN) ? " in boolean mode" : "");
+                  lower(name.substring(MatchFunction.NATURAL.length())));
       case MySqlFunction.AT_UTC -> operand(call, 0) + " at time zone '+00:00'";
       case "TRIM" -> trim(call);
       case "GROUP_CONCAT" -> "group_concat(" + distinct + concatenated(arguments) + ")";

@@ -97,6 +97,9 @@ public final class ViewStatements {
       engine.engine().requireFormat(FormatLevel.V0_4, "A view with AS OF");
     }
     ViewQuery query = engine.bindView(define.query(), session);
+    if (query.searchesWithoutIndex()) {
+      engine.engine().requireFormat(FormatLevel.V0_5, "A view with MATCH without an index");
+    }
     for (TableDef table : query.tables()) {
       if (!Store.of(table).has(Capability.SHARED_CATALOG)) {
         throw SqlError.VIEW_SELECT_TMPTABLE.with(table.name());

@@ -1,11 +1,9 @@
 package io.polarj.sql.expr.builtin;
 
-import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.spatial.SpatialFunctions;
-import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 
 /** Registers the built-in scalar functions, and looks them up by name. */
@@ -21,7 +19,8 @@ public final class FunctionLibrary {
     NetworkFunctions.register();
     GtidFunctions.register();
     SpatialFunctions.register();
-    registerMatch();
+    MatchFunctions.register();
+    XmlFunctions.register();
     EncryptionFunctions.register();
   }
 
@@ -36,11 +35,5 @@ public final class FunctionLibrary {
   /** The names of the library's supported functions, including operators and internal ones. */
   public static List<String> implementedNames() {
     return FunctionRegistry.implementedNames();
-  }
-
-  private static void registerMatch() {
-    for (String mode : List.of(MatchFunction.NATURAL, MatchFunction.BOOLEAN)) {
-      FunctionRegistry.lenient(mode, 2, -1, FunctionRegistry.always(MySqlTypes.DOUBLE), null);
-    }
   }
 }

@@ -88,7 +88,7 @@ final class StringSearch {
   }
 
   /** As in MySQL, a match must have as many bytes as the needle: è finds é, but e does not. */
-  private static long locate(StringArguments a, String needle, String text, long from) {
+  static long locate(StringArguments a, String needle, String text, long from) {
     if (from < 1 || from > StringFunctions.count(text) + 1L) {
       return 0;
     }

@@ -45,6 +45,10 @@ public final class StringArguments {
     return values[index] == null;
   }
 
+  public Object value(int index) {
+    return values[index];
+  }
+
   public String string(int index) {
     return (String) values[index];
   }

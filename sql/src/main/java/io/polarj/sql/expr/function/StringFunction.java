@@ -53,7 +53,9 @@ public record StringFunction(
     BYTES,
     INTEGER,
     BITS,
-    NUMBER
+    NUMBER,
+    /** A value of any type, unconverted. */
+    VALUE
   }
 
   /** The type of a call, from the derivation of its STRING arguments and all argument types. */
@@ -180,6 +182,7 @@ public record StringFunction(
       case INTEGER -> Coercion.INTEGER.from(operand);
       case BITS -> Coercion.BITS.from(operand);
       case NUMBER -> Coercion.NUMBER.from(operand);
+      case VALUE -> (value, _) -> value;
     };
   }
 }

@@ -5,6 +5,7 @@ import io.polarj.engine.codec.Tokenizer;
 import io.polarj.sql.value.fulltext.Query.Term;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A row that a query is evaluated on. Its text is read only to verify a phrase. Not thread-safe.
@@ -25,12 +27,21 @@ final class Document {
 
   private final Tokenizer tokenizer;
   private final ToIntFunction<Term> frequencies;
+
+  /** Includes every whole word of the query that the row has. */
+  private final Supplier<Stream<Term>> present;
+
   private final Supplier<List<String>> texts;
 
   /** The words of all columns, with a null after each column. */
   private List<EncodedKey> words;
 
-  Document(Tokenizer tokenizer, ToIntFunction<Term> frequencies, Supplier<List<String>> texts) {
+  Document(
+      Tokenizer tokenizer,
+      ToIntFunction<Term> frequencies,
+      Supplier<Stream<Term>> present,
+      Supplier<List<String>> texts) {
+    this.present = present;
     this.tokenizer = tokenizer;
     this.frequencies = frequencies;
     this.texts = texts;
@@ -38,7 +49,11 @@ final class Document {
 
   static Document of(Tokenizer tokenizer, List<String> texts) {
     Map<EncodedKey, Integer> counts = tokenizer.frequencies(texts);
-    return new Document(tokenizer, term -> frequency(term, counts), () -> texts);
+    return new Document(
+        tokenizer,
+        term -> frequency(term, counts),
+        () -> counts.keySet().stream().map(word -> new Term(word, false)),
+        () -> texts);
   }
 
   private static int frequency(Term term, Map<EncodedKey, Integer> counts) {
@@ -69,6 +84,7 @@ final class Document {
       case Term term -> contains(term) ? new Match(Set.of(term), 0) : null;
       case Query.Phrase phrase -> matchPhrase(phrase);
       case Query.Group group -> matchGroup(group);
+      case Query.Expanded expanded -> matchExpanded(expanded);
     };
   }
 
@@ -95,6 +111,18 @@ final class Document {
       }
     }
     return terms.isEmpty() ? null : new Match(terms, adjustment);
+  }
+
+  /** Goes through the row's words, because the added ones can be a table's whole vocabulary. */
+  private Match matchExpanded(Query.Expanded query) {
+    Match original = match(query.original());
+    Set<Term> terms = new LinkedHashSet<>(original == null ? Set.of() : original.terms());
+    present
+        .get()
+        .filter(query.added()::contains)
+        .sorted(Comparator.comparing(Term::word))
+        .forEachOrdered(terms::add);
+    return terms.isEmpty() ? null : new Match(terms, 0);
   }
 
   private Match matchPhrase(Query.Phrase phrase) {

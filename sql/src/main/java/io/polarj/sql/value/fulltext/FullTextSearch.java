@@ -16,9 +16,11 @@ import io.polarj.sql.value.fulltext.Query.Term;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -39,7 +41,6 @@ public final class FullTextSearch {
   private final IndexDef index;
   private final Tokenizer tokenizer;
   private final Query query;
-  private final List<Term> terms;
   private final long rowCount;
   private final Map<Term, Double> weights = new HashMap<>();
   private final Map<ReadMode, List<EncodedKey>> rankings = new HashMap<>();
@@ -55,17 +56,39 @@ public final class FullTextSearch {
     this.table = table;
     this.index = request.index();
     this.tokenizer = Tokenizer.of(table.def(), index);
-    this.query = QueryParser.parse(request.text(), request.booleanMode(), tokenizer);
-    // Locking searches visit the index in key order, so that they do not deadlock on postings.
-    this.terms = query.terms().distinct().sorted(Comparator.comparing(Term::word)).toList();
     this.rowCount = Math.max(1, table.rowCountEstimate());
-    context.keep((terms.size() + 1L) * BYTES_PER_TERM);
+    Query written =
+        QueryParser.parse(request.text(), request.mode() == SearchRequest.Mode.BOOLEAN, tokenizer);
+    context.keep((terms(written).size() + 1L) * BYTES_PER_TERM);
+    this.query = request.mode() == SearchRequest.Mode.EXPANDED ? expand(written) : written;
+  }
+
+  /** Locking searches visit the index in key order, so that they do not deadlock on postings. */
+  private static List<Term> terms(Query query) {
+    return query.terms().distinct().sorted(Comparator.comparing(Term::word)).toList();
+  }
+
+  /** Adds the other words of all rows that the query finds, as InnoDB does. */
+  private Query expand(Query written) {
+    Set<Term> own = Set.copyOf(terms(written));
+    Set<Term> added = new HashSet<>();
+    for (EncodedKey row : rank(written, ReadMode.SNAPSHOT)) {
+      for (EncodedKey word : tokenizer.frequencies(texts(row, ReadMode.SNAPSHOT)).keySet()) {
+        context.tick();
+        Term term = new Term(word, false);
+        if (!own.contains(term) && added.add(term)) {
+          context.keep(BYTES_PER_TERM + (long) word.bytes().length);
+        }
+      }
+    }
+    weights.clear();
+    return new Query.Expanded(written, added);
   }
 
   /** The relevance of a row with these values in the index's columns. */
   public double relevance(List<String> texts) {
     if (weights.isEmpty()) {
-      terms.forEach(term -> scan(term, ReadMode.SNAPSHOT, _ -> {}));
+      terms(query).forEach(term -> scan(term, ReadMode.SNAPSHOT, _ -> {}));
     }
     return Document.of(tokenizer, texts).relevance(query, weights::get);
   }
@@ -74,7 +97,7 @@ public final class FullTextSearch {
    * The matching rows, most relevant first. After a locking read, the caller must recheck each row.
    */
   public RowCursor rows(ReadMode mode) {
-    Iterator<EncodedKey> keys = rankings.computeIfAbsent(mode, this::rank).iterator();
+    Iterator<EncodedKey> keys = rankings.computeIfAbsent(mode, _ -> rank(query, mode)).iterator();
     return new RowCursor() {
       @Override
       public Row next() {
@@ -90,14 +113,14 @@ public final class FullTextSearch {
     };
   }
 
-  private List<EncodedKey> rank(ReadMode mode) {
+  private List<EncodedKey> rank(Query query, ReadMode mode) {
     Map<EncodedKey, Map<Term, Integer>> candidates = new HashMap<>();
     // Exclusive locks avoid upgrade deadlocks, but would make SKIP LOCKED skip rows that are free.
     ReadMode postingMode =
         mode.onConflict() == LockWait.WAIT
             ? mode
             : new ReadMode(LockMode.SHARED, mode.onConflict());
-    for (Term term : terms) {
+    for (Term term : terms(query)) {
       scan(
           term,
           postingMode,
@@ -113,7 +136,10 @@ public final class FullTextSearch {
       context.tick();
       Document document =
           new Document(
-              tokenizer, term -> frequencies.getOrDefault(term, 0), () -> texts(row, mode));
+              tokenizer,
+              term -> frequencies.getOrDefault(term, 0),
+              frequencies.keySet()::stream,
+              () -> texts(row, mode));
       float relevance = document.relevance(query, weights::get);
       if (relevance != 0) {
         hits.add(new Hit(row, relevance));

@@ -5,6 +5,7 @@ import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.Tokenizer;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The parsed text of AGAINST. Immutable. */
@@ -43,6 +44,14 @@ sealed interface Query {
     @Override
     public Stream<Term> terms() {
       return clauses.stream().flatMap(clause -> clause.query().terms());
+    }
+  }
+
+  /** Matches what the original does, and every row that has one of the added words. */
+  record Expanded(Query original, Set<Term> added) implements Query {
+    @Override
+    public Stream<Term> terms() {
+      return Stream.concat(original.terms(), added.stream());
     }
   }
 

@@ -45,15 +45,19 @@ final class QueryParser {
   }
 
   static Query parse(String text, boolean booleanMode, Tokenizer tokenizer) {
-    if (text.length() > MAX_LENGTH) {
-      throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_LENGTH + " characters");
-    }
+    requireLength(text);
     if (tokenizer.ngram()) {
       return new NgramQueryParser(text, tokenizer).parse(booleanMode);
     }
     return booleanMode
         ? new QueryParser(tokenizer, BOOLEAN_TOKEN.matcher(text)).group(0)
         : new QueryParser(tokenizer, NATURAL_TOKEN.matcher(text)).natural();
+  }
+
+  static void requireLength(String text) {
+    if (text.length() > MAX_LENGTH) {
+      throw SqlError.WRONG_ARGUMENTS.with("AGAINST: more than " + MAX_LENGTH + " characters");
+    }
   }
 
   static void requireDepth(int depth) {

@@ -8,9 +8,15 @@ import java.util.Objects;
  *
  * @param past the ordinal of the table if it is read at a past time, or else {@link #CURRENT}
  */
-public record SearchRequest(
-    long tableId, int past, IndexDef index, boolean booleanMode, String text) {
+public record SearchRequest(long tableId, int past, IndexDef index, Mode mode, String text) {
   public static final int CURRENT = -1;
+
+  public enum Mode {
+    NATURAL,
+    BOOLEAN,
+    /** Natural language, repeated with all words of the rows that it finds. */
+    EXPANDED
+  }
 
   public SearchRequest {
     text = Objects.requireNonNullElse(text, "");

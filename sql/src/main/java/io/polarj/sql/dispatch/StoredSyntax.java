@@ -1,0 +1,70 @@
+package io.polarj.sql.dispatch;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.platform.FormatLevel;
+import io.polarj.sql.lex.Lexer;
+import io.polarj.sql.lex.Token;
+import io.polarj.sql.parse.ast.Outline;
+import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.ViewCommand;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps the syntax that release 0.4 cannot parse out of stored definitions, until an upgrade can no
+ * longer be rolled back.
+ */
+@NullMarked
+final class StoredSyntax {
+  /** The patterns match tokens in upper case, with a space before and after each. */
+  private static final Map<String, Pattern> FEATURES =
+      Map.of(
+          "an XML function",
+          Pattern.compile("(?<! \\.) (EXTRACTVALUE|UPDATEXML) \\("),
+          "query expansion",
+          Pattern.compile(" WITH QUERY EXPANSION "),
+          "an account's comment or attribute",
+          Pattern.compile(" (CREATE|ALTER) USER [^;]{0,1000} (COMMENT|ATTRIBUTE) '"),
+          "this spelling of a type",
+          Pattern.compile(
+              """
+              \\ ( (\\w*TEXT|LONG|\\w*CHARACTER|VARCHAR|VARYING|\\))\\ BYTE
+                | (?<!\\(\\ )SQL_TSI_YEAR | FLOAT8\\ PRECISION
+                | NCHAR\\ VARCHAR | (NCHAR|NATIONAL|LONG)\\ VARCHARACTER | LONG\\ CHAR\\w*\\ VARYING
+                | (AS|,)\\ CHAR\\w*(\\ \\(\\ \\d+\\ \\))?\\ (ASCII|UNICODE|BINARY\\ (ASCII|UNICODE|CHAR\\w*))
+              )\\x20
+              """,
+              Pattern.COMMENTS));
+
+  private StoredSyntax() {}
+
+  static void requireFormat(Statement statement, Outline outline, Engine engine) {
+    boolean stores =
+        statement instanceof Statement.Ddl
+            || statement instanceof ViewCommand
+            || statement instanceof ProgramDdl;
+    if (!stores || engine.formatLevel().atLeast(FormatLevel.V0_5)) {
+      return;
+    }
+    String tokens =
+        Lexer.tokens(outline.text(), outline.lexerOptions()).stream()
+            .map(StoredSyntax::spelling)
+            .collect(Collectors.joining(" ", " ", " "));
+    FEATURES.forEach((feature, pattern) -> {
+      if (pattern.matcher(tokens).find()) {
+        engine.requireFormat(FormatLevel.V0_5, "A definition with " + feature);
+      }
+    });
+  }
+
+  private static String spelling(Token token) {
+    return switch (token.kind()) {
+      case WORD -> token.upper();
+      case OPERATOR, INTEGER -> token.text();
+      default -> "'";
+    };
+  }
+}

@@ -1,0 +1,46 @@
+package io.polarj.sql.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.platform.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Definitions that release 0.4 could not read wait for the end of the upgrade. */
+@NullMarked
+final class StoredSyntaxTest {
+  private static final List<String> NEW =
+      List.of(
+          "CREATE VIEW v1 AS SELECT ExtractValue(a, '/a') FROM t",
+          "ALTER TABLE t ADD c TEXT AS (updatexml(a, '/a', ''))",
+          "CREATE VIEW v2 AS SELECT a FROM t WHERE MATCH (a) AGAINST ('x' WITH QUERY EXPANSION)",
+          "CREATE VIEW v3 AS SELECT a FROM t WHERE MATCH (b) AGAINST ('x' IN BOOLEAN MODE)",
+          "CREATE VIEW v4 AS SELECT CAST(a AS CHAR(2) ASCII) FROM t",
+          "CREATE PROCEDURE p1() CREATE TABLE u (a LONG BYTE)",
+          "CREATE PROCEDURE p2(a NCHAR VARCHAR(3)) DO a",
+          "CREATE PROCEDURE p3(a SQL_TSI_YEAR) DO a",
+          "CREATE PROCEDURE p4() CREATE USER u COMMENT 'c'",
+          "CREATE USER u ATTRIBUTE '{}'");
+
+  @Test
+  void onlyTheNewSyntaxWaits(@TempDir Path directory) throws IOException {
+    try (ServerFixture server = ServerFixture.start(directory, FormatLevel.V0_4);
+        RawClient root = RawClient.connect(server.port)) {
+      root.run(
+          "CREATE TABLE t (a TEXT, b CHAR(2) ASCII, byte CHAR BYTE, FULLTEXT (a)) ENGINE = MyISAM COMMENT 'UpdateXML('");
+      root.run("CREATE VIEW v AS SELECT a FROM t WHERE MATCH (a) AGAINST ('x' IN BOOLEAN MODE)");
+      root.run("SELECT ExtractValue('<a/>', '/a')");
+      for (String sql : NEW) {
+        assertThat(root.query(sql).message()).as(sql).contains("polarj upgrade finalize");
+      }
+      server.engine.raiseFormatLevel(FormatLevel.V0_5);
+      for (String sql : NEW) {
+        root.run(sql);
+      }
+    }
+  }
+}
