@@ -3,6 +3,15 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.metadata.variable.VariableCatalog;
+import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.metadata.variable.VariableValues;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.transfer.SessionState;
+import io.polarj.sql.session.variable.VariableAssignments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -87,5 +96,36 @@ class SessionSettingsTest {
       server.engine.raiseFormatLevel(FormatLevel.V0_5);
       sql.run(statements.toArray(String[]::new));
     }
+  }
+
+  @Test
+  void aSessionThatCanMoveToRelease04ReportsOnlyTheVariablesOfThatRelease(@TempDir Path directory)
+      throws IOException {
+    try (ServerFixture server = ServerFixture.start(directory, FormatLevel.V0_4)) {
+      assertThat(movedValues(server)).containsExactly("de_DE", "200");
+      server.engine.raiseFormatLevel(FormatLevel.V0_5);
+      assertThat(movedValues(server)).containsExactly("de_DE", "7");
+    }
+  }
+
+  private static List<String> movedValues(ServerFixture server) {
+    SystemVariable<?> old = VariableCatalog.require("lc_messages");
+    SystemVariable<?> recent = VariableCatalog.require("eq_range_index_dive_limit");
+    Session session = new Session(1, server.services, false);
+    session.security().logInAsSystem();
+    SessionState state = new SessionState(session);
+    try (VariableAssignments assignments = new VariableAssignments(session)) {
+      assignments.system(old, VariableScope.SESSION, "de_DE");
+      assignments.system(recent, VariableScope.SESSION, 7L);
+      assignments.apply();
+    }
+    state.checkpoint(true);
+    VariableValues moved =
+        state.takeChanges().stream()
+            .filter(change -> change.key().kind() == StateKey.Kind.VARIABLES)
+            .map(change -> new StateReader(change.value()).variables())
+            .findAny()
+            .orElseThrow();
+    return List.of(moved.show(old), moved.show(recent));
   }
 }

@@ -18,9 +18,18 @@ import org.jspecify.annotations.NullMarked;
 record FlagSet(String initial) implements VariableType<String> {
   private static final String DEFAULT = "default";
 
+  /** Release 0.4 accepted any text, so unknown items can come from its sessions and its catalog. */
   @Override
   public String parse(String variable, Object given, Runnable onClamp) {
-    return resolve(variable, given, initial, initial);
+    Map<String, String> flags = flags(initial);
+    for (String item :
+        VariableTypes.toText(variable, given).toLowerCase(Locale.ROOT).split(",", -1)) {
+      String[] parts = item.split("=", 2);
+      if (parts.length == 2 && List.of("on", "off").contains(parts[1])) {
+        flags.replace(parts[0], parts[1]);
+      }
+    }
+    return text(flags);
   }
 
   @Override
@@ -39,6 +48,10 @@ record FlagSet(String initial) implements VariableType<String> {
     Map<String, String> flags = flags(changes.remove(DEFAULT) == null ? current : defaults);
     changes.forEach(
         (name, state) -> flags.put(name, state.equals(DEFAULT) ? defaultFlags.get(name) : state));
+    return text(flags);
+  }
+
+  private static String text(Map<String, String> flags) {
     return flags.entrySet().stream()
         .map(flag -> flag.getKey() + "=" + flag.getValue())
         .collect(Collectors.joining(","));

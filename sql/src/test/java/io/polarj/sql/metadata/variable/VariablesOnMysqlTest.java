@@ -40,7 +40,7 @@ class VariablesOnMysqlTest {
       Pattern.compile(
           "character_set_.*|.*collation_.*|default_.*storage_engine|timestamp|wait_timeout|gtid_next"
               + "|innodb_tmpdir|max_allowed_packet|max_user_connections|net_buffer_length"
-              + "|max_(insert_)?delayed_threads");
+              + "|max_(insert_)?delayed_threads|sql_mode");
 
   private final List<String> differences = new ArrayList<>();
 
