@@ -46,7 +46,7 @@ class VariablesOnMysqlTest {
 
   @Test
   void everyVariableBehavesAsInMysql(@TempDir Path directory) throws IOException, SQLException {
-    try (PrivateMysql mysql = PrivateMysql.start();
+    try (PrivateMysql mysql = PrivateMysql.start("--authentication-policy=mysql_native_password");
         ServerFixture server = ServerFixture.start(directory);
         Connection reference = DriverManager.getConnection(mysql.url("mariadb"));
         Connection own =
@@ -57,6 +57,11 @@ class VariablesOnMysqlTest {
       for (String name : names) {
         compare(reference, own, name);
       }
+      assertThat(
+              run(
+                  reference,
+                  "ALTER USER root@localhost IDENTIFIED WITH mysql_native_password BY ''"))
+          .isEqualTo("ok");
       try (TrackingClient client = new TrackingClient(mysql.port(), "mysql")) {
         client.replayScript();
       }
