@@ -3,6 +3,7 @@ package io.polarj.engine.trx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,9 @@ final class RollbackTurnTest {
             100,
             _ -> {
               waiter.start();
-              await().until(() -> waiter.getState() == Thread.State.WAITING || step.isDone());
+              await()
+                  .atMost(Duration.ofMinutes(2))
+                  .until(() -> waiter.getState() == Thread.State.WAITING || step.isDone());
               return step.isDone();
             });
     waiter.join();

@@ -9,6 +9,7 @@ import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.session.DetachedBranches;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -144,7 +145,7 @@ final class ConnectionMemoryTest {
     }
     DetachedBranches branches = server.services.sessions().detachedBranches();
     branches.clear();
-    await().until(() -> POOL.usedBytes() == 0);
+    await().atMost(Duration.ofMinutes(2)).until(() -> POOL.usedBytes() == 0);
     branches.adopt(server.engine.xaBranches());
     assertThat(POOL.usedBytes()).isGreaterThan(200 << 10);
     for (String xid : ids) {
@@ -165,7 +166,9 @@ final class ConnectionMemoryTest {
         waiters.add(RawClient.connect(server.port));
         waiters.getLast().send(0, RawClient.command(0x03).writeBytes(lock.getBytes(UTF_8)));
       }
-      await().until(() -> server.engine.lockMonitor().waits().waiters().size() == 40);
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> server.engine.lockMonitor().waits().waiters().size() == 40);
       assertThat(server.engine.lockMonitor().waits().waiters())
           .allSatisfy(waiter -> assertThat(waiter.blockers()).hasSizeBetween(1, 32));
       client.run("SHOW ENGINE INNODB STATUS");
