@@ -183,15 +183,22 @@ public final class PolarJ implements Runnable {
       String requested = ((PolarJ) program.userObject()).firstArgument;
       for (Class<?> type : BUILT_IN) {
         if (type.getAnnotation(Command.class).name().equals(requested)) {
-          return program.addSubcommand(requested, new CommandLine(type));
+          return program.addSubcommand(requested, withVersion(new CommandLine(type)));
         }
       }
       Stream.concat(
               BUILT_IN.stream().map(CommandLine::new),
               ServiceLoader.load(CommandProvider.class).stream()
                   .flatMap(provider -> provider.get().commands().stream()))
-          .forEach(command -> program.addSubcommand(command.getCommandName(), command));
+          .forEach(
+              command -> program.addSubcommand(command.getCommandName(), withVersion(command)));
       return program;
+    }
+
+    private static CommandLine withVersion(CommandLine command) {
+      command.getCommandSpec().versionProvider(new Version());
+      command.getSubcommands().values().forEach(Subcommands::withVersion);
+      return command;
     }
   }
 }

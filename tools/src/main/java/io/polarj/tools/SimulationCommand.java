@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "sim",
+    mixinStandardHelpOptions = true,
     description = "Run or replay seeded fault scenarios on simulated disks, networks and clocks.",
     footer = SimCommand.USAGE)
 final class SimulationCommand implements Callable<Integer> {

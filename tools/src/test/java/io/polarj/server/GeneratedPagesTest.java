@@ -74,6 +74,22 @@ class GeneratedPagesTest {
     assertThat(unexplained).as("give these a description and a paramLabel").isEmpty();
   }
 
+  @Test
+  void commandsAtEveryDepthPrintTheVersionAndTheirHelp() {
+    String version = Tool.run("--version").done().out();
+    for (String command : List.of("backup", "ctl snapshot list", "container", "sim", "bench hop")) {
+      assertThat(Tool.run(command.split(" "), "--version").done().out()).isEqualTo(version);
+    }
+    assertThat(Tool.run("sim", "--help").done().out()).startsWith("Usage: polarj sim");
+    assertThat(COMMANDS.commands().filter(command -> command.version().length == 0)).isEmpty();
+    assertThat(
+            COMMANDS
+                .commands()
+                .filter(command -> command.findOption("--version") == null)
+                .map(command -> command.qualifiedName()))
+        .isEmpty();
+  }
+
   /** Without a label, picocli shows the name of the field in angle brackets. */
   private static boolean isExplained(ArgSpec argument) {
     return !String.join("", argument.description()).isBlank()

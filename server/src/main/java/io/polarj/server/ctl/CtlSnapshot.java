@@ -81,10 +81,18 @@ final class CtlSnapshot {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "List the snapshots of a volume.")
-  static final class Show extends VolumeSnapshotsCommand {
+  static final class Show extends CtlVolume.NamesVolume {
+    /** Earlier releases accepted it. */
+    @Option(names = "--no-wait", hidden = true)
+    private boolean noWait;
+
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      screen.show(ctrl.get(path()), CtlViews::snapshots);
+      if (noWait) {
+        System.err.println(
+            "ctl snapshot list: --no-wait has no effect, because a list never waits");
+      }
+      screen.show(ctrl.get(path() + "/snapshots"), CtlViews::snapshots);
       return 0;
     }
   }

@@ -37,19 +37,22 @@ import picocli.CommandLine.Parameters;
       CtlVolume.Detach.class
     })
 final class CtlVolume {
-  /** The base of subcommands that act on one volume. */
-  abstract static class VolumeCommand extends CtlCommand.Base {
+  /** The base of subcommands that name one volume. */
+  abstract static class NamesVolume extends CtlCommand.Base {
     @Parameters(index = "0", paramLabel = "VOLUME", description = "Name of the volume.")
     String volume;
-
-    @Option(names = "--no-wait", description = "Do not wait until it is done.")
-    boolean noWait;
 
     /** The volume's path in the admin API. */
     String path() {
       String name = URLEncoder.encode(volume, StandardCharsets.UTF_8).replace("+", "%20");
       return "/v1/volumes/" + name;
     }
+  }
+
+  /** The base of subcommands that change one volume. */
+  abstract static class VolumeCommand extends NamesVolume {
+    @Option(names = "--no-wait", description = "Do not wait until it is done.")
+    boolean noWait;
 
     /** Waits until the volume has its target size, then prints any disk space warning. */
     void awaitSize(CtlClient ctrl, CtlScreen screen) {
