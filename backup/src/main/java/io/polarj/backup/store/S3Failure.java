@@ -24,8 +24,13 @@ import software.amazon.awssdk.core.exception.RetryableException;
 record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
   private static final Set<Integer> TRANSIENT_STATUS = Set.of(408, 429, 500, 502, 503, 504);
   private static final Set<String> TRANSIENT_CODES =
-      Set.of("RequestTimeout", "BadDigest", "OperationAborted");
-  private static final String NETWORK = "check the server and the network";
+      Set.of(
+          "RequestTimeout",
+          "BadDigest",
+          "OperationAborted",
+          "IDPCommunicationError",
+          "KMS.ThrottlingException");
+  private static final String NETWORK = "check the server, the network and backup.s3.proxy";
 
   enum Kind {
     TRANSIENT,
@@ -35,6 +40,16 @@ record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
   }
 
   static S3Failure of(RuntimeException error) {
+    if (error instanceof AwsRole.UnavailableException
+        && error.getCause() instanceof RuntimeException cause) {
+      // Agents and the metadata service report an outage in many ways, but STS refuses explicitly.
+      S3Failure ofSource = of(cause);
+      return new S3Failure(
+          cause instanceof AwsServiceException ? ofSource.kind : Kind.UNREACHABLE,
+          error.getMessage() + ": " + ofSource.reason,
+          "check backup.s3.role, and that this host may assume the role",
+          ofSource.retryAfter);
+    }
     if (error instanceof AwsServiceException refusal) {
       return ofResponse(refusal);
     }
@@ -64,7 +79,9 @@ record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
     String reason =
         ("HTTP " + refusal.statusCode() + " " + code).strip()
             + (message == null ? "" : ": " + message.replaceAll("\\p{Cc}+", " "));
-    if (TRANSIENT_STATUS.contains(refusal.statusCode()) || TRANSIENT_CODES.contains(code)) {
+    if (TRANSIENT_STATUS.contains(refusal.statusCode())
+        || TRANSIENT_CODES.contains(code)
+        || refusal.isThrottlingException()) {
       Duration retryAfter =
           refusal
               .awsErrorDetails()
@@ -83,7 +100,8 @@ record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
               "the credentials need s3:ListBucket, s3:GetObject, s3:PutObject and s3:DeleteObject";
           case "InvalidObjectState" ->
               "restore the object from its archive storage class, and remove that lifecycle rule";
-          case "ExpiredToken" -> "set backup.s3.credentials.command to refresh the credentials";
+          case "ExpiredToken" ->
+              "set backup.s3.role or backup.s3.credentials.command to refresh the credentials";
           case "RequestTimeTooSkewed" -> "correct this host's clock";
           default -> "check the endpoint, region and credentials";
         });

@@ -10,8 +10,12 @@ public record S3Settings(
     String accessKey,
     String secretKey,
     String credentialsCommand,
-    String caFile) {
-  public static final S3Settings NONE = new S3Settings("", "", "", "", "", "");
+    String role,
+    String roleEndpoint,
+    String caFile,
+    String proxy) {
+  public static final String NO_ROLE = "off";
+  public static final S3Settings NONE = new S3Settings("", "", "", "", "", NO_ROLE, "", "", "");
 
   /** Omits the secrets. */
   @Override

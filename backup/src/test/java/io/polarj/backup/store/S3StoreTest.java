@@ -38,6 +38,7 @@ class S3StoreTest {
   private final List<Headers> requests = new CopyOnWriteArrayList<>();
   private String endpoint;
   private String credentialsCommand = "";
+  private String proxy = "";
   private HttpServer server;
 
   @AfterEach
@@ -57,6 +58,36 @@ class S3StoreTest {
     assertThat(requests)
         .hasSize(3)
         .allMatch(request -> request.getFirst("Content-MD5").equals("kAFQmDzST7DWlj99KOF/cg=="));
+  }
+
+  @Test
+  void throttlingIsRetriedWhateverItsStatus() throws IOException {
+    serve();
+    for (String code : List.of("ThrottlingException", "SlowDown", "KMS.ThrottlingException")) {
+      replies.add(error(400, code, "0"));
+    }
+    try (ObjectStore store = open(AMPLE)) {
+      store.delete("k");
+    }
+    assertThat(requests).hasSize(4);
+  }
+
+  @Test
+  void requestsGoThroughTheProxyWithItsPassword() throws IOException {
+    serve();
+    proxy = endpoint.replace("//", "//me:p@ss@");
+    replies.add(exchange -> {
+      exchange.getResponseHeaders().add("Proxy-Authenticate", "Basic realm=\"proxy\"");
+      exchange.sendResponseHeaders(407, -1);
+    });
+    try (ServerSocket deaf = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      endpoint = "http://127.0.0.1:" + deaf.getLocalPort();
+      try (ObjectStore store = open(AMPLE)) {
+        store.put("k", new byte[100]);
+      }
+    }
+    assertThat(endpoint).endsWith(requests.getLast().getFirst("Host"));
+    assertThat(requests.getLast().getFirst("Proxy-Authorization")).isEqualTo("Basic bWU6cEBzcw==");
   }
 
   @Test
@@ -122,7 +153,8 @@ class S3StoreTest {
   }
 
   private ObjectStore open(Duration retryLimit) {
-    S3Settings settings = new S3Settings(endpoint, "", "", "", credentialsCommand, "");
+    S3Settings settings =
+        new S3Settings(endpoint, "", "", "", credentialsCommand, "off", "", "", proxy);
     return new S3Store("s3://bucket", S3Access.of(settings, KEYS), retryLimit);
   }
 

@@ -8,6 +8,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.polarj.backup.schedule.Policy;
 import io.polarj.backup.schedule.Schedule;
+import io.polarj.backup.store.S3Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -120,6 +121,24 @@ public final class BackupKeys {
           text("a shell command"),
           "",
           "Prints temporary credentials in the JSON form of AWS's credential_process. It runs again before they expire.");
+  public static final Setting<String> BACKUP_S3_ROLE =
+      SUBJECT.declare(
+          "backup.s3.role",
+          ValueType.oneOf(S3Settings.NO_ROLE, "web-identity", "container", "instance"),
+          S3Settings.NO_ROLE,
+          "Where the credentials of an AWS role come from, in place of an access key.");
+  public static final Setting<String> BACKUP_S3_ROLE_ENDPOINT =
+      SUBJECT.declare(
+          "backup.s3.role.endpoint",
+          plainText("an http:// or https:// URL"),
+          "",
+          "Address of STS or of the instance metadata service. If empty, AWS_ENDPOINT_URL_STS or AWS_EC2_METADATA_SERVICE_ENDPOINT is used.");
+  public static final Setting<String> BACKUP_S3_PROXY =
+      SUBJECT.declare(
+          "backup.s3.proxy",
+          text("http://[USER:PASSWORD@]HOST:PORT"),
+          "",
+          "HTTP proxy for the requests to S3 and STS. HTTPS_PROXY is not read.");
   public static final Setting<String> BACKUP_S3_CA =
       SUBJECT.declare(
           "backup.s3.ca",

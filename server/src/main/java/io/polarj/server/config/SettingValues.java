@@ -113,6 +113,7 @@ final class SettingValues {
     return (key + "=" + value).toLowerCase(Locale.ROOT).contains("password=")
         || key.endsWith(".token")
         || key.endsWith(".key.command")
+        || (key.endsWith(".proxy") && value.contains("@"))
         || key.endsWith(".secret.key");
   }
 }

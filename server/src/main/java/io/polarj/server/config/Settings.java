@@ -446,7 +446,10 @@ public final class Settings {
         get(BackupKeys.BACKUP_S3_ACCESS_KEY),
         get(BackupKeys.BACKUP_S3_SECRET_KEY),
         get(BackupKeys.BACKUP_S3_CREDENTIALS_COMMAND),
-        get(BackupKeys.BACKUP_S3_CA));
+        get(BackupKeys.BACKUP_S3_ROLE),
+        get(BackupKeys.BACKUP_S3_ROLE_ENDPOINT),
+        get(BackupKeys.BACKUP_S3_CA),
+        get(BackupKeys.BACKUP_S3_PROXY));
   }
 
   public Path spillDirectory(Path dataDirectory) {
