@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.server.config.MemoryLimit;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,12 +24,14 @@ public final class JavaCommand {
   /** The command line of a command that runs at low priority and ends with this process. */
   static List<String> job(List<String> arguments) {
     List<String> options =
-        List.of(
-            "-XX:+UseSerialGC",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
-            "-D" + Background.OWN_GROUP + "=true",
-            "-D" + Background.ENDS_WITH_PARENT + "=true");
+        new ArrayList<>(
+            List.of(
+                "-XX:+UseSerialGC",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
+                "-D" + Background.OWN_GROUP + "=true",
+                "-D" + Background.ENDS_WITH_PARENT + "=true"));
+    MemoryLimit.CURRENT.ifPresent(limit -> options.add("-Xmx" + limit.backupHeapMib() + "m"));
     List<String> command = new ArrayList<>(List.of("nice"));
     command.addAll(of(options, arguments));
     return command;
@@ -65,12 +68,25 @@ public final class JavaCommand {
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> option.startsWith("-XX:TieredStopAtLevel="))
         .forEach(command::add);
+    command.addAll(networkOptions());
     command.addAll(jvmOptions);
     command.add("-cp");
     command.add(System.getProperty("java.class.path"));
     command.add("io.polarj.server.PolarJ");
     command.addAll(arguments);
     return command;
+  }
+
+  /**
+   * This JVM's proxy and trust store, without which a child could not reach S3. The child inherits
+   * JAVA_TOOL_OPTIONS anyway, and a password in there must not reach a command line.
+   */
+  private static List<String> networkOptions() {
+    String inherited = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "");
+    return inheritedOptions().stream()
+        .filter(option -> option.matches("(?s)-D(https?\\.|javax\\.net\\.ssl\\.).*"))
+        .filter(option -> !inherited.contains(option.split("=", 2)[0] + "="))
+        .toList();
   }
 
   /** A JVM that cannot use the cache runs without it. The log option suppresses its warning. */

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** A cgroup's memory limit, and the default buffer pools that fit it. */
+/** A cgroup's memory limit, and the default buffer pools and heaps that fit it. */
 @NullMarked
-record MemoryLimit(long bytes) {
+public record MemoryLimit(long bytes) {
   /** Present if the process has a limit and POLARJ_AUTO_SIZE is 1, as it is in the image. */
-  static final Optional<MemoryLimit> CURRENT =
+  public static final Optional<MemoryLimit> CURRENT =
       "1".equals(System.getenv("POLARJ_AUTO_SIZE")) ? ofCgroup() : Optional.empty();
 
   /** The heap of {@code bin/heap-options} and the JVM's own memory, unless the limit is small. */
@@ -30,6 +30,14 @@ record MemoryLimit(long bytes) {
     } catch (IOException e) {
       throw new StartException("POLARJ_AUTO_SIZE needs /proc/meminfo: " + e, e);
     }
+  }
+
+  /**
+   * The heap of a backup command, as in {@code bin/heap-options}. The JVM's default of a quarter
+   * could exceed the limit, and Kubernetes then kills every process of the container.
+   */
+  public long backupHeapMib() {
+    return Math.max(256, (bytes / 16) >> 20);
   }
 
   /** Leaves memory for one replica's pool, pending redo and XENGINE's cache. */

@@ -3,6 +3,7 @@ package io.polarj.server.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.server.config.MemoryLimit;
 import io.polarj.server.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,5 +63,17 @@ final class MemoryPlanTest {
     assertThat(new String(script.getInputStream().readAllBytes(), UTF_8))
         .contains("-Xmx" + heapMib + "m", "-Xms" + Math.min(512, heapMib) + "m");
     assertThat(script.waitFor()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 256", "8, 512"})
+  void aBackupInAContainerGetsASmallHeapWhoeverStartsIt(long gib, int heapMib) throws Exception {
+    write("proc/meminfo", "MemTotal: " + (64 << 20) + " kB");
+    write("proc/self/cgroup", "0::/");
+    write("sys/fs/cgroup/memory.max", "" + gib * GIB);
+    ProcessBuilder script = new ProcessBuilder("../bin/heap-options", root.toString(), "backup");
+    script.environment().put("POLARJ_AUTO_SIZE", "1");
+    assertThat(script.start().inputReader().readLine()).startsWith("-Xmx" + heapMib + "m");
+    assertThat(new MemoryLimit(gib * GIB).backupHeapMib()).isEqualTo(heapMib);
   }
 }
