@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.polarj.backup.archive.Inventory;
 import io.polarj.backup.repository.Repository;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.disk.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,21 @@ class EncryptedBackupTest {
     Files.delete(Path.of(target, first));
     cluster.backUp(target, new BackupWriter.Options(0, true, false, false, false));
     assertThat(findings()).isEmpty();
+  }
+
+  @Test
+  void anArchiveThatWasDeletedWithItsHeadIsMissedEvenWithoutTheCatalog() throws IOException {
+    cluster.engine().raiseFormatLevel(FormatLevel.V0_4);
+    cluster.backUp(target, false);
+    cluster.archive();
+    assertThat(new Inventory(mounts.repository(target)).damage()).isEmpty();
+    Directories.delete(Path.of(target, "timelines"));
+    Directories.delete(Path.of(target, "redo"));
+    assertThat(new Inventory(mounts.repository(target)).damage())
+        .anyMatch(damage -> damage.contains("timelines/"));
+    Files.delete(Path.of(target, TargetFiles.CATALOG));
+    Files.delete(Path.of(target, TargetFiles.CATALOG_FLAG));
+    assertThat(new Inventory(mounts.repository(target)).damage()).isNotEmpty();
   }
 
   private List<String> blocks(String location) throws IOException {

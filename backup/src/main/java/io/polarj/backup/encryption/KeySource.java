@@ -34,7 +34,9 @@ public interface KeySource {
           .anyMatch(
               List.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE)
                   ::contains)) {
-        throw new IOException(name() + " is open to other users; run `chmod 600` on it");
+        throw new IOException(
+            name()
+                + " is open to other users; run `chmod 600` on it, or mount its Secret with `defaultMode: 0440`");
       }
       try (InputStream in = Files.newInputStream(path)) {
         return new String(in.readNBytes(MAX_BYTES + 1), US_ASCII);

@@ -71,11 +71,17 @@ public final class Pem {
     return List.copyOf(certificates);
   }
 
-  /** Returns the key of the first certificate. Refuses a file that other users can access. */
+  /**
+   * Returns the key of the first certificate. Refuses a file that other users can access, except
+   * for the group of a read-only file of root's, which is how Kubernetes shares a Secret with a
+   * pod.
+   */
   public PrivateKey privateKey() throws IOException {
-    if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")) {
+    String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    boolean secret = mode.equals("r--r-----") && Files.getAttribute(file, "unix:uid").equals(0);
+    if (!mode.endsWith("------") && !secret) {
       throw new IOException(
-          "%1$s holds a private key and is open to other users (run `chmod 600 %1$s`)"
+          "%1$s holds a private key and is open to other users (run `chmod 600 %1$s`, or mount its Secret with `defaultMode: 0440`)"
               .formatted(file));
     }
     try {
