@@ -1,5 +1,6 @@
 package io.polarj.server.config;
 
+import com.sun.security.auth.module.UnixSystem;
 import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
@@ -68,6 +69,11 @@ public final class DataDirectory implements AutoCloseable {
       DataDirectory directory = new DataDirectory(path, channel, lock);
       OPEN.add(directory);
       return directory;
+    } catch (AccessDeniedException e) {
+      throw new StartException(
+          "cannot use the data directory %s: user %2$d may not write %3$s; give the directory or its volume to that user with `chown -R %2$d`"
+              .formatted(path, new UnixSystem().getUid(), e.getFile()),
+          e);
     } catch (IOException e) {
       throw new StartException("cannot use the data directory " + path + ": " + e, e);
     }

@@ -23,7 +23,9 @@ import org.jspecify.annotations.NullMarked;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.HostAddress;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Unmatched;
 
@@ -34,8 +36,9 @@ import picocli.CommandLine.Unmatched;
     mixinStandardHelpOptions = true,
     description = {
       "Run a one-host cluster from the MYSQL_* variables, as the image does.",
-      "Any other --NAME=VALUE gives a setting or a global variable."
-    })
+      "Any other option gives a setting or a global variable, as for mysqld."
+    },
+    modelTransformer = ContainerCommand.LastOptionWins.class)
 public final class ContainerCommand implements Runnable {
   private static final int STATEMENT_TIMEOUT_MILLIS = 120_000;
 
@@ -73,6 +76,15 @@ public final class ContainerCommand implements Runnable {
 
   @Unmatched private List<String> serverOptions = new ArrayList<>();
 
+  /** As in mysqld, an option may be repeated. */
+  static final class LastOptionWins implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      command.parser().overwrittenOptionsAllowed(true);
+      return command;
+    }
+  }
+
   @Override
   public void run() {
     try (StopSignal stop = new StopSignal(Duration.ofSeconds(stopSeconds))) {
@@ -103,14 +115,14 @@ public final class ContainerCommand implements Runnable {
   /** Returns the work that needs the running primary, if there is any. */
   private Optional<IntConsumer> configure() {
     MysqlEnvironment environment = new MysqlEnvironment(System.getenv());
-    ServerOptions options = ServerOptions.parse(serverOptions);
+    ServerOptions options = ServerOptions.parse(serverOptions, System.out::println);
     if (ClusterIdentity.hostName(data.path()).isPresent()) {
       throw new StartException(data.path() + " belongs to a multi-host cluster; run `polarj up`");
     }
-    if (readers > 0 && !options.variables().isEmpty()) {
+    if (readers > 0 && !options.variables().effective().isEmpty()) {
       throw new StartException(
           "the options %s would not reach the replicas; use SET PERSIST instead"
-              .formatted(options.variables().keySet()));
+              .formatted(options.variables().effective()));
     }
     try {
       Settings settings =
@@ -137,7 +149,7 @@ public final class ContainerCommand implements Runnable {
                 .sslMode("disable")
                 .socketTimeout(STATEMENT_TIMEOUT_MILLIS)
                 .build())) {
-      options.setVariables(root);
+      options.variables().apply(root);
       if (initialization.isPresent()) {
         initialization.get().run(root, port, settings);
       }

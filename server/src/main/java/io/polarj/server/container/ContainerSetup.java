@@ -24,7 +24,9 @@ import org.jspecify.annotations.NullMarked;
 record ContainerSetup(MysqlEnvironment environment, ServerOptions options, Consumer<String> out) {
   /** Stores the settings only if they are accepted. */
   Settings applyTo(ContainerSettings settings) throws IOException {
-    options.settings().forEach((key, value) -> settings.set("--" + key, key, value));
+    options
+        .settings()
+        .forEach((key, option) -> settings.set(option.spelling(), key, option.value()));
     settings.setDefault(ClientKeys.MYSQL_HOST, "0.0.0.0");
     if (InetAddress.getByName(settings.effective().get(ClientKeys.MYSQL_HOST))
         .isAnyLocalAddress()) {

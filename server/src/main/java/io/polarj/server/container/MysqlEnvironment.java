@@ -67,8 +67,11 @@ final class MysqlEnvironment {
     return !get(variable).matches("(?i)|0|no|false|off");
   }
 
-  /** Gives a script the values, including those from files. */
+  /** Gives a script the values, including those from files, which it must not read again. */
   void exportTo(Map<String, String> environment) {
-    values.forEach((variable, value) -> environment.put(variable.name(), value));
+    values.forEach((variable, value) -> {
+      environment.put(variable.name(), value);
+      environment.put(variable.name() + "_FILE", "");
+    });
   }
 }

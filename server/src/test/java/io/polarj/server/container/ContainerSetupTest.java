@@ -39,7 +39,10 @@ final class ContainerSetupTest {
             .map(word -> word.split("=", 2))
             .collect(toMap(pair -> pair[0], pair -> pair[1]));
     List<String> options = Stream.of(words).filter(word -> !word.startsWith("MYSQL_")).toList();
-    new ContainerSetup(new MysqlEnvironment(variables), ServerOptions.parse(options), printed::add)
+    new ContainerSetup(
+            new MysqlEnvironment(variables),
+            ServerOptions.parse(options, printed::add),
+            printed::add)
         .applyTo(new ContainerSettings(data, data.resolve("mounted.conf")));
     return Settings.read(data);
   }
@@ -70,7 +73,7 @@ final class ContainerSetupTest {
     "MYSQL_ROOT_HOST=localhost, MYSQL_ROOT_HOST must be %",
     "MYSQL_ONETIME_PASSWORD=yes, not supported",
     "--buffer.pol.size=1G, unknown setting",
-    "--sql-mode ANSI, --NAME=VALUE"
+    "ANSI, --NAME=VALUE"
   })
   void aRefusalNamesItsRemedyAndStoresNothing(String words, String message) {
     assertThatThrownBy(() -> start(words.split(" ", -1)))
