@@ -48,21 +48,22 @@ services:
     healthcheck: {disable: true}
     network_mode: none
     volumes: ["bundles:/var/lib/polarj"]
+  # Without nocopy, creating a host would give the empty volume to root, the owner of /etc/polarj.
   db1:
     <<: *host
     hostname: db1
     ports: ["127.0.0.1:3306:3405"]
-    volumes: ["db1:/var/lib/polarj", "bundles:/etc/polarj:ro"]
+    volumes: ["db1:/var/lib/polarj", "bundles:/etc/polarj:ro,nocopy"]
   db2:
     <<: *host
     hostname: db2
     ports: ["127.0.0.1:3307:3405"]
-    volumes: ["db2:/var/lib/polarj", "bundles:/etc/polarj:ro"]
+    volumes: ["db2:/var/lib/polarj", "bundles:/etc/polarj:ro,nocopy"]
   db3:
     <<: *host
     hostname: db3
     ports: ["127.0.0.1:3308:3405"]
-    volumes: ["db3:/var/lib/polarj", "bundles:/etc/polarj:ro"]
+    volumes: ["db3:/var/lib/polarj", "bundles:/etc/polarj:ro,nocopy"]
 
 volumes:
   bundles:

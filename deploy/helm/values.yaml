@@ -34,6 +34,10 @@ service:
   # Further DNS names for the certificate, such as a load balancer's.
   names: []
 clusterDomain: cluster.local
+# How long cluster DNS caches an address. A new pod becomes ready only after that time.
+dnsCacheSeconds: 30
+# How long a pod stays in the Service without a primary. Keep it above proxy.primary.wait.
+unreadyAfterSeconds: 35
 
 # Helm generates certificates, passwords and the cluster's ID, and reads them back at each upgrade.
 # `helm template` and Argo CD cannot read them back, and need both of these values.
@@ -42,7 +46,13 @@ existingSecret: ""
 # Up to 16 hexadecimal digits in quotes, unique and fixed:
 clusterId: ""
 
-# Added to each pod, as for the credentials, keys or directory of a backup target.
+# An existing service account, as for an AWS role. See the setting backup.s3.role.
+serviceAccountName: ""
+
+# Added to each pod, as for the credentials, keys or directory of a backup target. With an fsGroup,
+# Secrets get defaultMode 0440, which PolarJ needs for keys. For backup.key.file: /keys/backup.key
+#   volumes: [{name: keys, secret: {secretName: db-keys}}]
+#   volumeMounts: [{name: keys, mountPath: /keys, readOnly: true}]
 env: []
 envFrom: []
 volumes: []

@@ -35,6 +35,9 @@ spec:
       priorityClassName: {{ quote .Values.priorityClassName }}
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       securityContext: {{ toJson .Values.podSecurityContext }}
+      {{- with .Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 180
@@ -48,7 +51,9 @@ spec:
             - -ec
             - |
               data=/var/lib/polarj/data
-              install -D -m 600 -t $data/security /etc/polarj/*
+              for file in topology.conf ca.pem host.pem secrets.conf; do
+                install -D -m 600 -t $data/security /etc/polarj/$file
+              done
               exec polarj up --data $data --topology $data/security/topology.conf --host "$POD_NAME" \
                 --replace {{ ternary "--processes" "--no-processes" .Values.processes }}
           env:
@@ -66,14 +71,19 @@ spec:
           startupProbe:
             exec:
               command: [polarj, host, wait, --local, --timeout=0, --data=/var/lib/polarj/data]
+            # Until cached addresses expire, peers may not reach this pod. minReadySeconds would not
+            # hold back evictions, and many Kubernetes releases ignore it for parallel pods.
+            initialDelaySeconds: {{ add .Values.dnsCacheSeconds 5 }}
             periodSeconds: 10
             timeoutSeconds: 60
             failureThreshold: 1000000
+          # Without a primary all pods fail this probe, and the Service would lose its proxies too.
           readinessProbe:
             exec:
               command: [/opt/polarj/bin/healthcheck]
             periodSeconds: 5
             timeoutSeconds: 5
+            failureThreshold: {{ add (div .Values.unreadyAfterSeconds 5) 1 }}
           # Independent of the other pods, so that an outage restarts no survivor.
           livenessProbe:
             tcpSocket: {port: replica}
@@ -109,7 +119,14 @@ spec:
                     - {key: host.pem, path: host.pem}
                     - {key: secrets.conf, path: secrets.conf}
         - {name: tmp, emptyDir: {}}
-        {{- with .Values.volumes }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- range deepCopy .Values.volumes }}
+        {{- /* PolarJ refuses keys with the default mode 0644. 288 is 0440. */}}
+        {{- $files := .secret | default .projected }}
+        {{- if and $files ($.Values.podSecurityContext).fsGroup (not (hasKey $files "defaultMode")) }}
+        {{- $_ := set $files "defaultMode" 288 }}
+        {{- end }}
+        - {{ toJson . }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

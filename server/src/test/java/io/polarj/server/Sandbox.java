@@ -58,7 +58,7 @@ final class Sandbox {
           .newInstance()
           .run(Path.of(arguments[1]));
       code = 0;
-    } catch (Exception | AssertionError e) {
+    } catch (Exception | Error e) {
       e.printStackTrace(System.err);
     } finally {
       Runtime.getRuntime().halt(code);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.TopologyFile;
@@ -11,6 +12,8 @@ import io.polarj.server.security.ClusterSecurity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +74,39 @@ final class ChartTest {
     assertThat(settings.get(DatabaseKeys.BUFFER_POOL_SIZE)).isEqualTo(1L << 30);
     assertThat(settings.users()).containsEntry("app", "a\\tb: {{ $c }}");
     assertThat(files.resolve("ca.key")).doesNotExist();
+  }
+
+  @Test
+  void theProbesOutlastTheDnsCacheAndTheProxysWaitForAPrimary() throws Exception {
+    JsonNode container = chart().container();
+    JsonNode readiness = container.path("readinessProbe");
+    long firstToLastFailure =
+        (readiness.path("failureThreshold").asLong() - 1)
+            * readiness.path("periodSeconds").asLong();
+
+    assertThat(Duration.ofSeconds(firstToLastFailure))
+        .isGreaterThan(Settings.of(new Properties()).get(ClientKeys.PROXY_PRIMARY_WAIT));
+    assertThat(container.at("/startupProbe/initialDelaySeconds").asInt()).isGreaterThan(30);
+  }
+
+  @Test
+  void aPodGetsItsServiceAccountAndSecretsThatOnlyItsGroupCanRead() throws Exception {
+    String volumes =
+        """
+        --set-json=volumes=[{"name": "a", "secret": {"secretName": "a"}},
+          {"name": "b", "secret": {"defaultMode": 292}}, {"name": "c", "emptyDir": {}}]\
+        """;
+    JsonNode pod =
+        chart(volumes, "--set=serviceAccountName=backups").statefulSet().at("/template/spec");
+
+    assertThat(pod.path("serviceAccountName").asText()).isEqualTo("backups");
+    assertThat(pod.path("volumes").findValuesAsText("defaultMode"))
+        .containsExactly("288", "288", "292");
+    assertThat(
+            chart(volumes, "--set=podSecurityContext=null")
+                .statefulSet()
+                .findValuesAsText("defaultMode"))
+        .containsExactly("288", "292");
   }
 
   @Test

@@ -24,43 +24,57 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands and probes of the Helm chart and the Compose file in network namespaces. A name
- * resolves only while its container runs. Other lookups wait for a DNS server that never answers.
+ * Runs the commands and probes of the Helm chart and the Compose file in network namespaces, as the
+ * image's user. A name resolves only while its container runs. Other lookups wait for a DNS server
+ * that never answers.
  */
 @Tag("system")
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
 @Tag("nightly")
 @NullMarked
-final class DeploymentTest implements Sandbox.Scenario {
+final class DeploymentTest {
   private static final String SETTINGS = Tool.SMALL + TestSite.SHARED_MACHINE;
   private static final int PRIMARY_PORT = 3306;
   private static final int PROXY_PORT = 3405;
 
   @Test
-  void podsRejoinWithNewAddressesAndEmptyVolumesAndComposeStarts(@TempDir Path root)
-      throws Exception {
+  void podsRejoinWithNewAddressesAndEmptyVolumes(@TempDir Path root) throws Exception {
     String values = "processes: false\nsettings:\n" + SETTINGS.replace(" =", ":").indent(2);
     Path file = Files.writeString(root.resolve("values.yaml"), values);
     Files.writeString(root.resolve("chart.yaml"), RenderedChart.render("--values=" + file));
     Files.writeString(root.resolve("defaults.yaml"), RenderedChart.render());
+    Sandbox.run(OnKubernetes.class, root);
+  }
+
+  @Test
+  void composeStarts(@TempDir Path root) throws Exception {
     Files.writeString(
         root.resolve("compose.json"),
         Program.run("docker-compose", "-f", "../deploy/compose.yaml", "config", "--format=json"));
-    Sandbox.run(DeploymentTest.class, root);
+    Sandbox.run(OnDocker.class, root);
   }
 
-  @Override
-  public void run(Path root) throws Exception {
-    Names names = new Names(root);
-    TestSite site = new TestSite(root);
-    TestContainer.installPrograms(root);
-    try (var _ = new DatagramSocket(new InetSocketAddress(TestSite.OUTSIDE, 53))) {
-      new Pods(site, names).run();
-      compose(site, names);
-    } catch (Exception | AssertionError e) {
-      site.printLogs();
-      throw e;
+  private abstract static class Deployment implements Sandbox.Scenario {
+    abstract void deploy(TestSite site, Names names, TestImage image) throws Exception;
+
+    @Override
+    public void run(Path root) throws Exception {
+      Names names = new Names(root);
+      TestSite site = new TestSite(root);
+      try (var _ = new DatagramSocket(new InetSocketAddress(TestSite.OUTSIDE, 53))) {
+        deploy(site, names, new TestImage(root));
+      } catch (Exception | AssertionError e) {
+        site.printLogs();
+        throw e;
+      }
+    }
+  }
+
+  static final class OnKubernetes extends Deployment {
+    @Override
+    void deploy(TestSite site, Names names, TestImage image) throws Exception {
+      new Pods(site, names, image).run();
     }
   }
 
@@ -105,15 +119,39 @@ final class DeploymentTest implements Sandbox.Scenario {
   private static final class Pods {
     private final TestSite site;
     private final Names names;
+    private final TestImage image;
     private final RenderedChart chart;
     private final String password;
 
-    Pods(TestSite site, Names names) throws IOException {
+    Pods(TestSite site, Names names, TestImage image) throws IOException, InterruptedException {
       this.site = site;
       this.names = names;
+      this.image = image;
       chart = read("chart.yaml");
-      chart.project(site.root.resolve("secrets"));
+      Path secrets = site.root.resolve("secrets");
+      chart.project(secrets);
+      int mode =
+          chart.statefulSet().requiredAt("/template/spec/volumes/0/projected/defaultMode").asInt();
+      Program.run(
+          "find",
+          secrets.toString(),
+          "-type",
+          "f",
+          "-exec",
+          "chmod",
+          Integer.toOctalString(mode),
+          "{}",
+          "+");
+      Files.createDirectory(secrets.resolve("another-mount"));
+      applyFsGroup(secrets, "g+rX");
       password = chart.secret("db-identity", "root-password");
+    }
+
+    /** A volume stays root's, and the kubelet opens it to the pod's group. */
+    private void applyFsGroup(Path volume, String mode) throws IOException, InterruptedException {
+      JsonNode group = chart.statefulSet().requiredAt("/template/spec/securityContext/fsGroup");
+      Program.run("chgrp", "-R", group.asText(), volume.toString());
+      Program.run("chmod", "-R", mode, volume.toString());
     }
 
     private RenderedChart read(String file) throws IOException {
@@ -131,11 +169,14 @@ final class DeploymentTest implements Sandbox.Scenario {
       TransferLoad load = new TransferLoad(List.of(url(second.machine(), PRIMARY_PORT, password)));
       awaitProbes(third);
 
-      // An update gives a pod a new address, and here a process for each role.
+      // An update gives a pod a new address, and here a process for each role. DNS lags behind.
       third.machine().stop();
-      remove(third);
-      load.awaitEveryWriter();
+      third.machine().lose();
       TestContainer moved = start("db-2", site.addHost(), read("defaults.yaml").container());
+      moved.machine().awaitOutput("cannot connect to");
+      load.awaitEveryWriter();
+      names.withdraw(third.machine());
+      publish("db-2", moved.machine());
       awaitProbes(moved);
 
       // The founder loses its volume, and returns with the address that db-2 had.
@@ -162,12 +203,19 @@ final class DeploymentTest implements Sandbox.Scenario {
     }
 
     private TestContainer start(String name, TestHost machine) throws Exception {
+      publish(name, machine);
       return start(name, machine, chart.container());
+    }
+
+    private void publish(String name, TestHost machine) throws IOException {
+      String service = chart.statefulSet().path("serviceName").asText();
+      names.publish(machine, "%s.%s.shop.svc.cluster.local %s".formatted(name, service, name));
     }
 
     private TestContainer start(String name, TestHost machine, JsonNode spec) throws Exception {
       TestContainer pod =
           new TestContainer(
+              image,
               machine,
               name,
               Map.of(
@@ -175,8 +223,9 @@ final class DeploymentTest implements Sandbox.Scenario {
                   spec.requiredAt("/volumeMounts/1/mountPath").asText(),
                       site.root.resolve("secrets")),
               Map.of(spec.requiredAt("/env/0/name").asText(), name));
-      String service = chart.statefulSet().path("serviceName").asText();
-      names.publish(machine, "%s.%s.shop.svc.cluster.local %s".formatted(name, service, name));
+      if (Files.notExists(site.root.resolve(name))) {
+        applyFsGroup(Files.createDirectory(site.root.resolve(name)), "g+rwxs");
+      }
       machine.start(pod.command(spec.required("args")));
       return pod;
     }
@@ -214,43 +263,55 @@ final class DeploymentTest implements Sandbox.Scenario {
         });
   }
 
-  private static void compose(TestSite site, Names names) throws Exception {
-    JsonNode services =
-        new ObjectMapper().readTree(site.root.resolve("compose.json").toFile()).path("services");
-    TestContainer init = container(site, site.hosts.getFirst(), services.required("init"));
-    for (int run = 0; run < 2; run++) {
-      Program.run(init.command(services.requiredAt("/init/command")));
+  /** Plays Compose, which creates all containers before it starts the first. */
+  static final class OnDocker extends Deployment {
+    @Override
+    void deploy(TestSite site, Names names, TestImage image) throws Exception {
+      JsonNode services =
+          new ObjectMapper().readTree(site.root.resolve("compose.json").toFile()).path("services");
+      List<TestHost> machines = List.of(site.addHost(), site.addHost(), site.addHost());
+      TestContainer init = create(site, image, machines.getFirst(), services.required("init"));
+      List<TestContainer> hosts = new ArrayList<>();
+      for (TestHost machine : machines) {
+        hosts.add(create(site, image, machine, services.required("db" + machine.id)));
+        names.publish(machine, "db" + machine.id);
+      }
+      for (int run = 0; run < 2; run++) {
+        Program.run(init.command(services.requiredAt("/init/command")));
+      }
+      for (TestContainer host : hosts) {
+        host.machine().start(host.command(services.path(host.hostName()).required("command")));
+      }
+      for (TestContainer host : hosts) {
+        JsonNode service = services.path(host.hostName());
+        host.machine().awaitReady();
+        List<JsonNode> check =
+            service.requiredAt("/healthcheck/test").valueStream().skip(1).toList();
+        TestSite.await("the health check", () -> host.passes(check));
+        String password =
+            Settings.read(site.root.resolve("db1/data")).users().getOrDefault("root", "");
+        awaitWrite(url(host.machine(), service.requiredAt("/ports/0/target").asInt(), password));
+      }
+      site.log("the services of the Compose file take writes");
     }
-    List<TestContainer> hosts = new ArrayList<>();
-    for (TestHost machine : site.hosts.subList(0, 3)) {
-      hosts.add(container(site, machine, services.required("db" + machine.id)));
-      names.publish(machine, "db" + machine.id);
-    }
-    for (TestContainer host : hosts) {
-      host.machine().start(host.command(services.path(host.hostName()).required("command")));
-    }
-    for (TestContainer host : hosts) {
-      JsonNode service = services.path(host.hostName());
-      host.machine().awaitReady();
-      List<JsonNode> check = service.requiredAt("/healthcheck/test").valueStream().skip(1).toList();
-      TestSite.await("the health check", () -> host.passes(check));
-      String password =
-          Settings.read(site.root.resolve("db1/data")).users().getOrDefault("root", "");
-      awaitWrite(url(host.machine(), service.requiredAt("/ports/0/target").asInt(), password));
-    }
-    site.log("the services of the Compose file take writes");
-  }
 
-  private static TestContainer container(TestSite site, TestHost machine, JsonNode service) {
-    Map<String, Path> mounts = new HashMap<>();
-    for (JsonNode volume : service.required("volumes")) {
-      mounts.put(volume.path("target").asText(), site.root.resolve(volume.path("source").asText()));
+    private static TestContainer create(
+        TestSite site, TestImage image, TestHost machine, JsonNode service)
+        throws IOException, InterruptedException {
+      Map<String, Path> mounts = new HashMap<>();
+      for (JsonNode volume : service.required("volumes")) {
+        Path source = site.root.resolve(volume.path("source").asText());
+        String target = volume.path("target").asText();
+        image.attach(source, target, volume.at("/volume/nocopy").asBoolean());
+        mounts.put(target, source);
+      }
+      String settings = service.at("/environment/SETTINGS").asText() + SETTINGS;
+      return new TestContainer(
+          image,
+          machine,
+          service.path("hostname").asText("localhost"),
+          mounts,
+          Map.of("SETTINGS", settings));
     }
-    String settings = service.at("/environment/SETTINGS").asText() + SETTINGS;
-    return new TestContainer(
-        machine,
-        service.path("hostname").asText("localhost"),
-        mounts,
-        Map.of("SETTINGS", settings));
   }
 }

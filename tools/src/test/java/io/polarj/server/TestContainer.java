@@ -1,55 +1,44 @@
 package io.polarj.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.server.cluster.JavaCommand;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs a container's commands in the network namespace of a {@link TestHost}, under the container's
- * host name. There is no image: the mount points in a command are replaced by directories.
+ * Runs a container's commands as the image's user, in the network namespace of a {@link TestHost}
+ * and under the container's host name. The mount points in a command are replaced by directories.
  */
 @NullMarked
 record TestContainer(
-    TestHost machine, String hostName, Map<String, Path> mounts, Map<String, String> environment) {
-  private static final String HOME = "/opt/polarj";
-
-  /** Creates the stand-in for the image's programs, next to the machines' directories. */
-  static void installPrograms(Path root) throws IOException, InterruptedException {
-    Program.run("cp", "-a", "../bin", root.toString());
-    String java = JavaCommand.tool(List.of()).stream().collect(Collectors.joining("' '", "'", "'"));
-    Path polarj =
-        Files.writeString(root.resolve("bin/polarj"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
-    Files.setPosixFilePermissions(polarj, PosixFilePermissions.fromString("rwx------"));
-  }
-
+    TestImage image,
+    TestHost machine,
+    String hostName,
+    Map<String, Path> mounts,
+    Map<String, String> environment) {
   ProcessBuilder command(Iterable<JsonNode> words) {
-    List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", machine.name));
-    line.addAll(List.of("unshare", "--uts", "sh", "-c", "hostname $0 && exec \"$@\"", hostName));
+    List<String> enter = new ArrayList<>(List.of("ip", "netns", "exec", machine.name));
+    enter.addAll(List.of("unshare", "--uts", "sh", "-c", "hostname $0 && exec \"$@\"", hostName));
+    List<String> line = new ArrayList<>();
     words.forEach(word -> line.add(expand(word.asText())));
-    ProcessBuilder builder = new ProcessBuilder(line);
+    ProcessBuilder builder = image.asUser(enter, line);
     builder.environment().putAll(environment);
-    builder.environment().put("POLARJ_DATA", expand("/var/lib/polarj/data"));
-    builder.environment().put("PATH", expand(HOME) + "/bin:" + System.getenv("PATH"));
+    builder.environment().put("POLARJ_DATA", expand(TestImage.VOLUME + "/data"));
     return builder;
   }
 
   /** Kubernetes and Compose both read two dollar signs as one. */
   private String expand(String word) {
-    return Pattern.compile(HOME + "|" + String.join("|", mounts.keySet()))
+    return Pattern.compile(TestImage.HOME + "|" + String.join("|", mounts.keySet()))
         .matcher(word.replace("$$", "$"))
         .replaceAll(path ->
             Matcher.quoteReplacement(
-                "" + mounts.getOrDefault(path.group(), machine.data.getParent())));
+                "" + mounts.getOrDefault(path.group(), image.path(path.group()))));
   }
 
   boolean passes(Iterable<JsonNode> probe) throws IOException, InterruptedException {
