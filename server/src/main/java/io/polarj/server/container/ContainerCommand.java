@@ -147,6 +147,7 @@ public final class ContainerCommand implements Runnable {
                 .user("root")
                 .password(ContainerSetup.rootPassword(settings))
                 .sslMode("disable")
+                .connectTimeout(STATEMENT_TIMEOUT_MILLIS)
                 .socketTimeout(STATEMENT_TIMEOUT_MILLIS)
                 .build())) {
       options.variables().apply(root);
