@@ -55,7 +55,7 @@ final class DeploymentTest {
     Sandbox.run(OnDocker.class, root);
   }
 
-  private abstract static class Deployment implements Sandbox.Scenario {
+  abstract static class Deployment implements Sandbox.Scenario {
     abstract void deploy(TestSite site, Names names, TestImage image) throws Exception;
 
     @Override
@@ -83,7 +83,7 @@ final class DeploymentTest {
   }
 
   /** The sandbox's name service. */
-  private static final class Names {
+  static final class Names {
     private final Map<TestHost, String> published = new HashMap<>();
     private final Path hosts;
 
