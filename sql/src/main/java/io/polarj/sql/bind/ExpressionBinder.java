@@ -256,7 +256,7 @@ final class ExpressionBinder {
     ColumnType type = bind.typeOf(e);
     RexNode cast = bind.rex.cast(bind(e.operand(0)), type);
     long length = ((CastType) e.<SqlDataTypeSpec>operand(1).getTypeNameSpec()).type().length();
-    return MySqlTypes.isString(type) && type.kind() != TypeKind.JSON && length >= 0
+    return CastType.isPlainString(type) && length >= 0
         ? bind.rex.call(
             type, FunctionLibrary.find(MySqlFunction.CAST_LENGTH), cast, bind.rex.constant(length))
         : cast;

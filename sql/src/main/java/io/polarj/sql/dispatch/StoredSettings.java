@@ -35,6 +35,7 @@ final class StoredSettings {
     if (stores && !engine.formatLevel().atLeast(FormatLevel.V0_5)) {
       List<Token> tokens = Lexer.tokens(outline.text(), outline.lexerOptions());
       checkAesCalls(tokens, engine);
+      StoredSpatialCalls.requireFormat(tokens, engine);
       if (statement instanceof ProgramDdl) {
         checkVariables(tokens, engine);
       }

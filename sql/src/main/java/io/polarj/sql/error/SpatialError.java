@@ -25,6 +25,7 @@ public enum SpatialError implements ErrorCode {
       3134,
       "HY000",
       "Parameter %s exceeds the maximum number of points in a geometry (%d) in function %s."),
+  SRS_NOT_FOUND_WARNING(3519, "01000", "There's no spatial reference system with SRID %d."),
   SRS_NOT_FOUND(3548, "SR001", "There's no spatial reference system with SRID %d."),
   OPTION_KEY(3558, "22023", "Invalid option key '%s' in function %s."),
   OPTION_VALUE(3559, "22023", "Invalid value '%s' for option '%s' in function '%s'."),
@@ -46,7 +47,7 @@ public enum SpatialError implements ErrorCode {
       3618, "22S00", "%s(%s) has not been implemented for geographic spatial reference systems."),
   GEOJSON_NESTED_CRS(
       3672,
-      "22023",
+      "HY000",
       "Invalid GeoJSON data provided to function %s: Member 'crs' must be specified in the top level object."),
   ONLY_SRID_0_AND_4326(3682, "22S00", "Function %s is only defined for SRID 0 and SRID 4326."),
   NOT_IMPLEMENTED_FOR_CARTESIAN(

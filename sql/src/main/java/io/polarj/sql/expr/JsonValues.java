@@ -3,6 +3,8 @@ package io.polarj.sql.expr;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.value.geometry.GeoJsonWriter;
+import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.json.JsonText;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
@@ -23,6 +25,7 @@ public final class JsonValues {
       case JSON -> JsonText.parsePrinted((String) value);
       case DECIMAL -> NODES.numberNode(Values.toDecimal(value));
       case TIME, DATETIME, TIMESTAMP -> NODES.textNode(Temporals.format(value, 6));
+      case GEOMETRY -> GeoJsonWriter.EXACT.write(Geometries.decode((byte[]) value, "cast_as_json"));
       case SET -> NODES.textNode(ValueText.of(value, type));
       case BIT -> opaque((byte[]) ValueText.string(value, type), type);
       default ->

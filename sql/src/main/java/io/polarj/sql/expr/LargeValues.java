@@ -2,6 +2,8 @@ package io.polarj.sql.expr;
 
 import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.value.geometry.GeoJsonWriter;
+import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.json.JsonText;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -55,6 +57,10 @@ public final class LargeValues {
       Object value = operand.eval(row, context);
       if (value instanceof String text && text.length() >= MIN_LENGTH) {
         context.largeValues().hold(place, JsonText.treeBytes(text));
+      } else if (value instanceof byte[] bytes
+          && bytes.length >= MIN_LENGTH
+          && Geometries.isValid(bytes)) {
+        context.largeValues().hold(place, (long) GeoJsonWriter.MEMORY_FACTOR * bytes.length);
       }
       return value;
     };

@@ -13,6 +13,7 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.WindowCall;
+import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlType;
@@ -252,9 +253,7 @@ final class ExpressionTypes {
   private ColumnType cast(SqlCall call) {
     SqlDataTypeSpec spec = call.operand(1);
     ColumnType type = ((CastType) spec.getTypeNameSpec()).type();
-    return MySqlTypes.isString(type) && type.kind() != TypeKind.JSON
-        ? strings.cast(column(call.operand(0)), type)
-        : type;
+    return CastType.isPlainString(type) ? strings.cast(column(call.operand(0)), type) : type;
   }
 
   private RelDataType collated(SqlCall call) {
@@ -327,6 +326,7 @@ final class ExpressionTypes {
       case "AVG" -> quotient(number, MySqlTypes.BIGINT);
 
       case "BIT_AND", "BIT_OR", "BIT_XOR" -> MySqlTypes.UNSIGNED_BIGINT;
+      case "ST_COLLECT" -> GeometryType.GEOMETRY.columnType();
       case "MIN", "MAX", "ANY_VALUE" -> NumericTypes.withoutZerofill(type);
       default -> MySqlTypes.DOUBLE;
     };

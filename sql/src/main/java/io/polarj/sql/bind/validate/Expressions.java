@@ -35,6 +35,7 @@ public final class Expressions {
           "BIT_AND",
           "BIT_OR",
           "BIT_XOR",
+          "ST_COLLECT",
           "STD",
           "STDDEV",
           "STDDEV_POP",

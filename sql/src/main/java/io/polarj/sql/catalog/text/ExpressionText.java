@@ -16,7 +16,6 @@ import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.WindowCall;
 import io.polarj.sql.parse.ast.WindowFrame;
-import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -225,7 +224,7 @@ final class ExpressionText {
     if (type.kind() == TypeKind.BIGINT) {
       return type.unsigned() ? "unsigned" : "signed";
     }
-    if (!MySqlTypes.isString(type) || type.kind() == TypeKind.JSON) {
+    if (!CastType.isPlainString(type)) {
       return TypeText.full(type);
     }
     String length = type.length() < 0 ? "" : "(" + type.length() + ")";

@@ -8,9 +8,12 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.catalog.text.TypeText;
+import io.polarj.sql.error.SpatialError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.geometry.GeometryType;
+import io.polarj.sql.value.geometry.srs.ReferenceSystems;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.Collections;
 import java.util.List;
@@ -39,6 +42,11 @@ final class StringColumns {
         (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.BLOB) && type.length() > 0;
     type = sized ? smallestText(type.length(), collation) : MySqlTypes.collated(type, collation);
     checkMembers(column.name(), type, session);
+    Long srid = GeometryType.srid(type);
+    if (srid != null && !ReferenceSystems.isKnown(srid.intValue())) {
+      // Not an error as in MySQL, so that tables with a custom system can still be loaded.
+      session.warnings().warn(SpatialError.SRS_NOT_FOUND, srid);
+    }
     return column.withType(type.withCoercibility(Coercibility.IMPLICIT));
   }
 

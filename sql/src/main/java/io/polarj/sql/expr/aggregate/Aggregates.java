@@ -86,6 +86,7 @@ public final class Aggregates {
       case "GROUP_CONCAT" -> () -> new GroupConcat(call, types, input);
       case "GROUPING" -> () -> new GroupingMask(call.getArgList());
       case "JSON_ARRAYAGG", "JSON_OBJECTAGG" -> JsonAggregate::new;
+      case "ST_COLLECT" -> GeometryAggregate::new;
       case "BIT_AND" -> () -> new Bits(first, '&');
       case "BIT_OR" -> () -> new Bits(first, '|');
       case "BIT_XOR" -> () -> new Bits(first, '^');

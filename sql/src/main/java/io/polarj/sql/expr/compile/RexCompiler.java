@@ -28,6 +28,7 @@ import io.polarj.sql.expr.function.Operands;
 import io.polarj.sql.expr.function.ProgramCalls;
 import io.polarj.sql.expr.function.StatementConstant;
 import io.polarj.sql.expr.function.Volatility;
+import io.polarj.sql.expr.spatial.GeometryCast;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
@@ -300,7 +301,7 @@ public final class RexCompiler {
           Comparisons.operator(call, operands);
       case PLUS, MINUS, TIMES, DIVIDE, MOD -> Numbers.operator(call, operands);
       case MINUS_PREFIX -> Numbers.negation(call, operands);
-      case CAST, SAFE_CAST, REINTERPRET -> cast(call.getOperands().get(0), first, call.getType());
+      case CAST, SAFE_CAST, REINTERPRET -> cast(call, first);
       case CASE -> Logic.caseOf(operands);
       case COALESCE -> Logic.coalesce(operands);
       case LIKE -> LikePattern.OPERATOR.compile(call, operands);
@@ -308,14 +309,17 @@ public final class RexCompiler {
     };
   }
 
-  private static Expr cast(RexNode operand, Expr given, RelDataType relType) {
-    if (relType.getSqlTypeName() == SqlTypeName.BOOLEAN) {
+  private static Expr cast(RexCall call, Expr given) {
+    if (call.getType().getSqlTypeName() == SqlTypeName.BOOLEAN) {
       return (row, context) -> {
         Object value = given.eval(row, context);
         return value == null ? null : Truth.of(Truth.isTrue(value));
       };
     }
-    return Casts.converter(operand, MySqlTypes.columnType(relType)).applyTo(given);
+    ColumnType type = MySqlTypes.columnType(call.getType());
+    return GeometryCast.converts(type)
+        ? GeometryCast.compile(call, given, type)
+        : Casts.converter(call.getOperands().getFirst(), type).applyTo(given);
   }
 
   private static Expr function(RexCall call, MySqlFunction function, List<Expr> operands) {

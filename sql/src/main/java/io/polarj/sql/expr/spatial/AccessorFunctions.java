@@ -4,14 +4,15 @@ import static io.polarj.sql.expr.spatial.SpatialFunctions.GEOMETRY;
 import static io.polarj.sql.expr.spatial.SpatialFunctions.ONE;
 import static io.polarj.sql.expr.spatial.SpatialFunctions.define;
 
+import io.polarj.sql.error.SpatialError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.convert.Coercion;
-import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.geometry.analysis.Shape;
 import io.polarj.sql.value.geometry.srs.ReferenceSystem;
+import io.polarj.sql.value.geometry.srs.ReferenceSystems;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -39,11 +40,7 @@ final class AccessorFunctions {
   private AccessorFunctions() {}
 
   static void register() {
-    CallCompiler.define(
-        "POINT",
-        FunctionRegistry.always(GeometryType.POINT.columnType()),
-        List.of(Coercion.DOUBLE, Coercion.DOUBLE),
-        (a, _) -> Geometries.encode(Geometries.point((Double) a[0], (Double) a[1]), 0));
+
     registerCoordinates();
     registerProperties();
     registerMembers();
@@ -105,7 +102,11 @@ final class AccessorFunctions {
   private static Object srid(SpatialCall call) {
     Geometry geometry = call.geometry(0);
     if (!call.has(1)) {
-      return Integer.toUnsignedLong(geometry.getSRID());
+      long srid = Integer.toUnsignedLong(geometry.getSRID());
+      if (!ReferenceSystems.isKnown(geometry.getSRID())) {
+        call.warn(SpatialError.SRS_NOT_FOUND_WARNING, srid);
+      }
+      return srid;
     }
     geometry.setSRID(call.system(1).srid());
     return call.result(geometry, call.checked(geometry).system());

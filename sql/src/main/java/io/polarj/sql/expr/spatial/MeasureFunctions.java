@@ -172,7 +172,8 @@ final class MeasureFunctions {
     double radius = DEFAULT_RADIUS;
     if (a.system() instanceof ReferenceSystem.Geographic own) {
       system = own;
-      radius = own.ellipsoid().EquatorialRadius() * (1 - own.ellipsoid().Flattening() / 3);
+      double major = own.ellipsoid().EquatorialRadius();
+      radius = (2 * major + major * (1 - own.ellipsoid().Flattening())) / 3;
     }
     if (call.has(2)) {
       radius = call.number(2);
@@ -186,8 +187,8 @@ final class MeasureFunctions {
       throw call.notImplemented(a, b);
     }
     if (a.system() instanceof ReferenceSystem.Unitless) {
-      checkDegrees(call, a);
-      checkDegrees(call, b);
+      system.checkHalfOpen(a.geometry(), call.function());
+      system.checkHalfOpen(b.geometry(), call.function());
     }
     double nearest = 1;
     for (Geometry from : a.parts()) {
@@ -197,15 +198,6 @@ final class MeasureFunctions {
       }
     }
     return finite(call, radius * (2 * Math.asin(Math.sqrt(nearest))), "Result");
-  }
-
-  private static void checkDegrees(SpatialCall call, Shape shape) {
-    ReferenceSystems.WGS_84.checkInput(shape.geometry(), call.function());
-    for (Geometry point : shape.parts()) {
-      if (point.getCoordinate().x == -180) {
-        throw ReferenceSystems.WGS_84.outOfRange(true, -180, call.function());
-      }
-    }
   }
 
   private static double haversine(Coordinate a, Coordinate b, ReferenceSystem.Geographic system) {

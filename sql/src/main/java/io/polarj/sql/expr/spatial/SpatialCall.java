@@ -4,6 +4,7 @@ import io.polarj.sql.error.SpatialError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Values;
 import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.session.spill.StatementMemory;
 import io.polarj.sql.value.geometry.Geometries;
@@ -14,6 +15,7 @@ import io.polarj.sql.value.geometry.analysis.Space;
 import io.polarj.sql.value.geometry.srs.ReferenceSystem;
 import io.polarj.sql.value.geometry.srs.ReferenceSystems;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -77,8 +79,11 @@ final class SpatialCall {
     return function;
   }
 
-  EvalContext context() {
-    return context;
+  /**
+   * What this call site keeps for the statement. A function that uses it cannot use {@link #shape}.
+   */
+  <T> T state(Class<T> type, Supplier<T> initial) {
+    return context.state(site, type, initial);
   }
 
   Budget budget() {
@@ -93,8 +98,12 @@ final class SpatialCall {
     return index < arguments.length;
   }
 
-  Object value(int index) {
-    return arguments[index];
+  /** An unconverted argument that must be a string. {@code name} is for the error. */
+  String string(int index, String name) {
+    if (!Values.isString(arguments[index])) {
+      throw SpatialError.INCORRECT_TYPE.with(name, function);
+    }
+    return Values.toText(arguments[index]);
   }
 
   byte[] bytes(int index) {
@@ -138,7 +147,7 @@ final class SpatialCall {
     if (value.length <= Geometries.POINT_BYTES) {
       return checked(Geometries.decode(value, function));
     }
-    RecentShapes recent = context.state(site, RecentShapes.class, RecentShapes::new);
+    RecentShapes recent = state(RecentShapes.class, RecentShapes::new);
     if (recent.memory != context.memory()) {
       recent.memory = context.memory();
       Arrays.fill(recent.values, null);

@@ -33,6 +33,11 @@ public final class SpatialFunctions {
     AccessorFunctions.register();
     PredicateFunctions.register();
     MeasureFunctions.register();
+    ConstructorFunctions.register();
+    OperatorFunctions.register();
+    BufferFunctions.register();
+    GeoJsonFunctions.register();
+    GeohashFunctions.register();
   }
 
   static void define(String name, ColumnType type, List<Coercion> parameters, Body body) {
@@ -59,7 +64,7 @@ public final class SpatialFunctions {
     };
   }
 
-  static @Nullable Object evaluate(Body body, SpatialCall call) {
+  private static @Nullable Object evaluate(Body body, SpatialCall call) {
     try {
       return body.apply(call);
     } catch (TopologyException | IllegalArgumentException | AssertionFailedException e) {

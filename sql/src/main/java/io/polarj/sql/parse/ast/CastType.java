@@ -39,6 +39,13 @@ public final class CastType extends SqlTypeNameSpec {
     return new SqlDataTypeSpec(new CastType(type, false, pos), pos);
   }
 
+  /** Whether a cast to the type takes a length and a character set. */
+  public static boolean isPlainString(ColumnType type) {
+    return MySqlTypes.isString(type)
+        && type.kind() != TypeKind.JSON
+        && type.kind() != TypeKind.GEOMETRY;
+  }
+
   /** The type of {@code CAST(x AS type ARRAY)}, which only a key part may have. */
   public static SqlDataTypeSpec arrayOf(SqlDataTypeSpec element) {
     ColumnType type = ((CastType) element.getTypeNameSpec()).type;

@@ -8,12 +8,15 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryCollection;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.GeometryFilter;
 import org.locationtech.jts.geom.LineString;
+import org.locationtech.jts.geom.LinearRing;
 import org.locationtech.jts.geom.MultiLineString;
 import org.locationtech.jts.geom.MultiPoint;
 import org.locationtech.jts.geom.MultiPolygon;
@@ -59,6 +62,10 @@ public final class Geometries {
   private static boolean isValid(byte[] value, GeometryType type) {
     return value.length > SRID_BYTES
         && WkbCheck.isValid(ByteBuffer.wrap(value).position(SRID_BYTES), type);
+  }
+
+  public static boolean isValid(byte[] value) {
+    return isValid(value, GeometryType.GEOMETRY);
   }
 
   private static int srid(byte[] value) {
@@ -133,6 +140,37 @@ public final class Geometries {
 
   public static Point point(double x, double y) {
     return FACTORY.createPoint(new Coordinate(x, y));
+  }
+
+  /** The first ring is the shell. */
+  public static Polygon polygon(List<Coordinate[]> rings) {
+    return FACTORY.createPolygon(
+        FACTORY.createLinearRing(rings.getFirst()),
+        rings.stream().skip(1).map(FACTORY::createLinearRing).toArray(LinearRing[]::new));
+  }
+
+  /** A counter-clockwise polygon, or a line or point if the envelope has no area. */
+  public static Geometry rectangle(Envelope envelope) {
+    Geometry shape = FACTORY.toGeometry(envelope);
+    return shape instanceof Polygon ? shape.reverse() : shape;
+  }
+
+  /** The members must fit the type. */
+  public static Geometry collection(GeometryType type, List<Geometry> members) {
+    return switch (type) {
+      case MULTIPOINT -> FACTORY.createMultiPoint(GeometryFactory.toPointArray(members));
+      case MULTILINESTRING ->
+          FACTORY.createMultiLineString(GeometryFactory.toLineStringArray(members));
+      case MULTIPOLYGON -> FACTORY.createMultiPolygon(GeometryFactory.toPolygonArray(members));
+      default -> FACTORY.createGeometryCollection(GeometryFactory.toGeometryArray(members));
+    };
+  }
+
+  /** The direct members of a collection, or the geometry itself. */
+  public static List<Geometry> members(Geometry geometry) {
+    return IntStream.range(0, geometry.getNumGeometries())
+        .mapToObj(geometry::getGeometryN)
+        .toList();
   }
 
   /** The points, lines and polygons of a geometry, without the collections around them. */

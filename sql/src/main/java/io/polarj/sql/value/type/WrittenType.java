@@ -143,7 +143,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
       case BINARY -> type(size > 0 ? TypeKind.BINARY : TypeKind.VARBINARY, size);
       case DATETIME, TIMESTAMP -> temporal(TypeKind.DATETIME, "");
       case DATE, TIME, YEAR, DECIMAL, DOUBLE, FLOAT, JSON -> column("");
-      case GEOMETRY -> throw SqlError.NOT_SUPPORTED_YET.with("CAST to a geometry type");
+      case GEOMETRY -> name.equals("GEOMETRY") ? null : column("");
       default -> null;
     };
   }

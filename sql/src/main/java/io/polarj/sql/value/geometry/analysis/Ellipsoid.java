@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
 
 /** Computes in a geographic system, where edges are geodesics. */
 @NullMarked
@@ -44,6 +45,21 @@ final class Ellipsoid extends Space {
   @Override
   boolean relate(Relation relation, Shape a, Shape b) {
     return GeodesicRelate.holds(relation, a, b, budget);
+  }
+
+  @Override
+  List<Geometry> overlay(SetOperation operation, Shape a, Shape b) {
+    return GeodesicOverlay.apply(operation, a, b, budget);
+  }
+
+  @Override
+  boolean areValid(Shape polygons) {
+    return GeodesicValidity.areValid(polygons.geodesic(budget), budget);
+  }
+
+  @Override
+  boolean areSimple(Shape lines) {
+    return GeodesicValidity.areSimple(lines.geodesic(budget), budget);
   }
 
   @Override

@@ -66,14 +66,7 @@ public record Mbr(Range x, Range y, boolean geographic) {
   }
 
   public boolean overlaps(Mbr other) {
-    return dimension() == other.dimension()
-        && interiorsIntersect(other)
-        && !covers(other)
-        && !other.covers(this);
-  }
-
-  private int dimension() {
-    return (x.isValue() ? 0 : 1) + (y.isValue() ? 0 : 1);
+    return interiorsIntersect(other) && !covers(other) && !other.covers(this);
   }
 
   private boolean interiorsIntersect(Mbr other) {

@@ -1,8 +1,10 @@
 package io.polarj.sql.value.geometry.analysis;
 
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.algorithm.Orientation;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.LineSegment;
 
 /** Computes in a Cartesian system. */
@@ -41,6 +43,23 @@ final class Plane extends Space {
     }
     PlanarWork.admit(a.planar(), b.planar(), budget);
     return a.planar().prepared().evaluate(b.planar().geometry(), relation.predicate());
+  }
+
+  @Override
+  List<Geometry> overlay(SetOperation operation, Shape a, Shape b) {
+    return new PlanarOverlay(budget).apply(operation, a, b);
+  }
+
+  @Override
+  boolean areValid(Shape polygons) {
+    PlanarWork.admit(polygons.planar(), budget);
+    return polygons.geometry().isValid();
+  }
+
+  @Override
+  boolean areSimple(Shape lines) {
+    PlanarWork.admit(lines.planar(), budget);
+    return lines.geometry().isSimple();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.polarj.sql.value.geometry.analysis;
 
 import io.polarj.sql.value.geometry.srs.ReferenceSystem;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
 
 /**
  * The computations that differ between the plane and an ellipsoid. Shapes must not be empty.
@@ -60,6 +62,16 @@ public abstract sealed class Space permits Plane, Ellipsoid {
     return sum;
   }
 
+  /** Either shape can be empty. */
+  public final Geometry combine(SetOperation operation, Shape a, Shape b) {
+    if (!a.isEmpty() && !b.isEmpty()) {
+      return new Assembly(this).of(overlay(operation, a, b));
+    }
+    Shape other = a.isEmpty() ? b : a;
+    boolean kept = operation.includes(!a.isEmpty(), !b.isEmpty());
+    return new Assembly(this).of(kept ? other.parts() : List.of());
+  }
+
   public abstract double distance(Coordinate a, Coordinate b);
 
   public abstract double area(Shape polygons);
@@ -71,6 +83,13 @@ public abstract sealed class Space permits Plane, Ellipsoid {
   abstract Coordinate between(Coordinate from, Coordinate to, double fraction);
 
   abstract boolean relate(Relation relation, Shape a, Shape b);
+
+  /** The parts of the result. */
+  abstract List<Geometry> overlay(SetOperation operation, Shape a, Shape b);
+
+  abstract boolean areValid(Shape polygons);
+
+  abstract boolean areSimple(Shape lines);
 
   /** The distance to the nearest edge or point of a shape, or {@code limit} if none is nearer. */
   abstract double distanceToEdges(Coordinate point, Shape shape, double limit);

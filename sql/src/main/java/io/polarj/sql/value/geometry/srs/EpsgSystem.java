@@ -2,23 +2,34 @@ package io.polarj.sql.value.geometry.srs;
 
 import io.polarj.sql.value.geometry.srs.EpsgTables.Row;
 import io.polarj.sql.value.geometry.srs.EpsgTables.Table;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import net.sf.geographiclib.Geodesic;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** A two-dimensional geographic or projected system of the EPSG dataset. Immutable. */
+/** A two-dimensional geographic or projected system of the EPSG dataset. Thread-safe. */
 @NullMarked
 public final class EpsgSystem {
   private static final String GEOGRAPHIC = "geographic 2D";
 
+  private static final Map<Integer, EpsgSystem> USED = new ConcurrentHashMap<>();
+
   private final Row row;
+
+  /** Kept once it is built, because clients search the table of all definitions repeatedly. */
+  private volatile @Nullable String definition;
 
   private EpsgSystem(Row row) {
     this.row = row;
+  }
+
+  private static EpsgSystem of(Row row) {
+    return USED.computeIfAbsent(row.code("code"), _ -> new EpsgSystem(row));
   }
 
   public static Optional<EpsgSystem> find(int srid) {
@@ -30,7 +41,7 @@ public final class EpsgSystem {
   }
 
   private static Stream<EpsgSystem> usable(Stream<Row> rows) {
-    return rows.map(EpsgSystem::new).filter(EpsgSystem::isUsable);
+    return rows.map(EpsgSystem::of).filter(EpsgSystem::isUsable);
   }
 
   /** Deprecated systems are included, because stored data outlives a revision of the dataset. */
@@ -51,7 +62,12 @@ public final class EpsgSystem {
 
   /** The definition in well-known text, version 1. */
   public String definition() {
-    return SystemText.of(this);
+    String text = definition;
+    if (text == null) {
+      text = SystemText.of(this);
+      definition = text;
+    }
+    return text;
   }
 
   ReferenceSystem system() {
@@ -72,13 +88,13 @@ public final class EpsgSystem {
 
   /** The geographic system that a projection starts from, or this one. */
   EpsgSystem base() {
-    return isGeographic() ? this : new EpsgSystem(row.get("base", Table.SYSTEM));
+    return isGeographic() ? this : of(row.get("base", Table.SYSTEM));
   }
 
+  /** In their order, if there are two. */
   List<Row> axes() {
-    return EpsgTables.rows(Table.AXIS, row.code("axes")).stream()
-        .sorted(Comparator.comparingInt(axis -> axis.code("order")))
-        .toList();
+    List<Row> axes = EpsgTables.rows(Table.AXIS, row.code("axes"));
+    return axes.getFirst().code("order") == 1 ? axes : axes.reversed();
   }
 
   Row unit() {

@@ -42,6 +42,16 @@ public sealed interface ReferenceSystem {
       check(geometry, (isLongitude, value) -> outOfRange(isLongitude, value, function));
     }
 
+    /** Like {@link #checkInput}, for the functions in which MySQL also refuses longitude -180. */
+    public void checkHalfOpen(Geometry geometry, String function) {
+      checkInput(geometry, function);
+      geometry.apply((Coordinate point) -> {
+        if (point.x == -halfCircle) {
+          throw outOfRange(true, point.x, function);
+        }
+      });
+    }
+
     /** Checks a value that is passed to a function. MySQL has other errors for that. */
     public void checkArgument(Geometry geometry, String function) {
       check(
@@ -53,7 +63,7 @@ public sealed interface ReferenceSystem {
                       function, value, -halfCircle / 2, halfCircle / 2));
     }
 
-    public SqlException outOfRange(boolean isLongitude, double value, String function) {
+    private SqlException outOfRange(boolean isLongitude, double value, String function) {
       return isLongitude
           ? SpatialError.LONGITUDE_OUT_OF_RANGE.with(value, function, -halfCircle, halfCircle)
           : SpatialError.LATITUDE_OUT_OF_RANGE.with(

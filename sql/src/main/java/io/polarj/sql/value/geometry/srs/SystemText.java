@@ -25,7 +25,7 @@ final class SystemText {
       double longitude = angle(Units.standard(system.meridian(), "longitude"), system);
       parts.add(clause("PRIMEM", system.meridian(), rounded(longitude)));
     } else {
-      parts.add(of(system.base()));
+      parts.add(system.base().definition());
       parts.add(clause("PROJECTION", system.method()));
       system.parameters().forEach(value -> parts.add(parameter(value, system)));
     }
@@ -72,8 +72,11 @@ final class SystemText {
 
   private static String axis(Row axis) {
     String direction = axis.text("direction").split(" ", -1)[0].toUpperCase(Locale.ROOT);
-    return "AXIS[\"%s\",%s]"
-        .formatted(axis.text("name"), direction.contains("-") ? "OTHER" : direction);
+    return "AXIS[\""
+        + axis.text("name")
+        + "\","
+        + (direction.contains("-") ? "OTHER" : direction)
+        + "]";
   }
 
   private static String clause(String keyword, Row row, String... parts) {
