@@ -99,6 +99,31 @@ class SpatialIndexTest {
     assertScans("SELECT COUNT(*) FROM shop" + IN_BOX, "4");
   }
 
+  /** Each evaluation of the text as a number adds a warning. */
+  @Test
+  void constantShapeIsComputedOnceForAllRows() throws SQLException {
+    sql.run("SET @x = '5x'");
+    for (String x : List.of("@x", "CONCAT('5', 'x')")) {
+      assertThat(sql.rows("SELECT id FROM old WHERE ST_Equals(g, POINT(" + x + ", 7))"))
+          .containsExactly("507");
+      assertThat(sql.rows("SHOW WARNINGS")).hasSizeBetween(1, 2);
+    }
+  }
+
+  /** The statements with which GDAL creates, fills and filters a layer. */
+  @Test
+  void layerOfGdalIsFilteredThroughItsIndex() throws SQLException {
+    server.engine.raiseFormatLevel(FormatLevel.V0_5);
+    sql.run(
+        "CREATE TABLE layer (OGR_FID INT UNIQUE NOT NULL AUTO_INCREMENT, SHAPE GEOMETRY NOT NULL /*!80003 SRID 4326 */)",
+        "ALTER TABLE layer ADD SPATIAL INDEX(SHAPE)",
+        "INSERT INTO layer (SHAPE) SELECT ST_GeomFromText(ST_AsText(g), 4326, 'axis-order=long-lat') FROM old");
+    assertSearches(
+        "SELECT COUNT(*) FROM layer WHERE MBRIntersects(ST_GeomFromText("
+            + "'POLYGON((9.5 19.5, 11.5 19.5, 11.5 21.5, 9.5 21.5, 9.5 19.5))', 4326, 'axis-order=long-lat'), SHAPE)",
+        "4");
+  }
+
   @Test
   void cachedPlanFollowsItsParameters() throws SQLException {
     createShops();

@@ -30,6 +30,7 @@ import io.polarj.sql.expr.function.StatementConstant;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.expr.spatial.GeometryCast;
 import io.polarj.sql.metadata.program.ProgramOperator;
+import io.polarj.sql.value.type.MySqlType;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
@@ -239,6 +240,7 @@ public final class RexCompiler {
   /** Compiles a call so that the strings and documents that it builds are counted. */
   private Expr counted(RexCall call) {
     List<Expr> operands = operands(call);
+    cacheConstantGeometries(call, operands);
     if (call.getOperator().getName().startsWith("JSON_")
         || (call.isA(SqlKind.CAST) && isJson(call.getType()))) {
       operands.replaceAll(LargeValues::parsedAsJson);
@@ -248,6 +250,24 @@ public final class RexCompiler {
     return MySqlTypes.isString(MySqlTypes.columnType(call.getType()))
         ? LargeValues.counted(expr)
         : expr;
+  }
+
+  /** Parsing or computing a geometry costs much more than testing a row against it. */
+  private void cacheConstantGeometries(RexCall call, List<Expr> operands) {
+    for (int i = 0; i < operands.size(); i++) {
+      if (call.getOperands().get(i) instanceof RexCall operand
+          && operand.getType() instanceof MySqlType type
+          && MySqlTypes.columnType(type).kind() == TypeKind.GEOMETRY
+          && Volatility.isConstant(operand)
+          && !Volatility.isConstant(call)) {
+        Expr expr = operands.get(i);
+        operands.set(
+            i,
+            inCondition
+                ? StatementConstant.once(expr)
+                : StatementConstant.cacheIfConstant(operand, expr));
+      }
+    }
   }
 
   private static boolean isJson(RelDataType type) {

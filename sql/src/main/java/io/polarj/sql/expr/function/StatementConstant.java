@@ -26,6 +26,11 @@ public final class StatementConstant implements Expr {
         : expr;
   }
 
+  /** Caches the value of an expression that the caller knows to be constant. */
+  public static Expr once(Expr expr) {
+    return new StatementConstant(expr);
+  }
+
   /**
    * Evaluates {@code call} once per execution, however often it has been compiled. Index ranges,
    * partition pruning and filters then agree on its value.
