@@ -2,24 +2,16 @@ package io.polarj.sql.dispatch;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.platform.FormatLevel;
-import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableCatalog;
-import io.polarj.sql.parse.ast.Outline;
-import io.polarj.sql.parse.ast.ProgramDdl;
-import io.polarj.sql.parse.ast.Statement;
-import io.polarj.sql.parse.ast.ViewCommand;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Keeps the variables and the AES arguments that release 0.4 lacks out of stored definitions, until
- * an upgrade can no longer be rolled back.
- */
+/** The variables and the AES arguments that release 0.4 lacks. See {@link StoredDefinitions}. */
 @NullMarked
 final class StoredSettings {
   /** The commas within one pair of parentheses. */
@@ -27,22 +19,7 @@ final class StoredSettings {
 
   private StoredSettings() {}
 
-  static void requireFormat(Statement statement, Outline outline, Engine engine) {
-    boolean stores =
-        statement instanceof Statement.Ddl
-            || statement instanceof ViewCommand
-            || statement instanceof ProgramDdl;
-    if (stores && !engine.formatLevel().atLeast(FormatLevel.V0_5)) {
-      List<Token> tokens = Lexer.tokens(outline.text(), outline.lexerOptions());
-      checkAesCalls(tokens, engine);
-      StoredSpatialCalls.requireFormat(tokens, engine);
-      if (statement instanceof ProgramDdl) {
-        checkVariables(tokens, engine);
-      }
-    }
-  }
-
-  private static void checkVariables(List<Token> tokens, Engine engine) {
+  static void checkVariables(List<Token> tokens, Engine engine) {
     for (int i = 0; i < tokens.size() - 1; i++) {
       Token token = tokens.get(i);
       boolean assigned = tokens.get(i + 1).isOperator("=") || tokens.get(i + 1).isOperator(":=");
@@ -55,7 +32,7 @@ final class StoredSettings {
     }
   }
 
-  private static void checkAesCalls(List<Token> tokens, Engine engine) {
+  static void checkAesCalls(List<Token> tokens, Engine engine) {
     Deque<Arguments> open = new ArrayDeque<>();
     for (int i = 1; i < tokens.size(); i++) {
       Token token = tokens.get(i);

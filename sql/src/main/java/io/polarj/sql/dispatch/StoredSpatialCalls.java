@@ -14,10 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps the spatial functions and casts that release 0.4 lacks out of stored definitions, until an
- * upgrade can no longer be rolled back.
- */
+/** The spatial functions and casts that release 0.4 lacks. See {@link StoredDefinitions}. */
 @NullMarked
 final class StoredSpatialCalls {
   /** The names that release 0.4 evaluates. */

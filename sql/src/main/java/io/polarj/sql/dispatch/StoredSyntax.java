@@ -2,21 +2,14 @@ package io.polarj.sql.dispatch;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.platform.FormatLevel;
-import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.Token;
-import io.polarj.sql.parse.ast.Outline;
-import io.polarj.sql.parse.ast.ProgramDdl;
-import io.polarj.sql.parse.ast.Statement;
-import io.polarj.sql.parse.ast.ViewCommand;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Keeps the syntax that release 0.4 cannot parse out of stored definitions, until an upgrade can no
- * longer be rolled back.
- */
+/** The syntax that release 0.4 cannot parse. See {@link StoredDefinitions}. */
 @NullMarked
 final class StoredSyntax {
   /** The patterns match tokens in upper case, with a space before and after each. */
@@ -41,20 +34,11 @@ final class StoredSyntax {
 
   private StoredSyntax() {}
 
-  static void requireFormat(Statement statement, Outline outline, Engine engine) {
-    boolean stores =
-        statement instanceof Statement.Ddl
-            || statement instanceof ViewCommand
-            || statement instanceof ProgramDdl;
-    if (!stores || engine.formatLevel().atLeast(FormatLevel.V0_5)) {
-      return;
-    }
-    String tokens =
-        Lexer.tokens(outline.text(), outline.lexerOptions()).stream()
-            .map(StoredSyntax::spelling)
-            .collect(Collectors.joining(" ", " ", " "));
+  static void requireFormat(List<Token> tokens, Engine engine) {
+    String text =
+        tokens.stream().map(StoredSyntax::spelling).collect(Collectors.joining(" ", " ", " "));
     FEATURES.forEach((feature, pattern) -> {
-      if (pattern.matcher(tokens).find()) {
+      if (pattern.matcher(text).find()) {
         engine.requireFormat(FormatLevel.V0_5, "A definition with " + feature);
       }
     });
