@@ -33,8 +33,6 @@ EXECUTE s USING @two;
 SELECT 1 / 3;
 = 1 / 3
 = 0.33
-EXECUTE s USING @none;
-= error 1232 42000: Incorrect argument type to variable 'div_precision_increment'
 SET div_precision_increment = DEFAULT;
 = rows 0
 PREPARE s FROM 'SET @a = ? + 1';

@@ -2,6 +2,7 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mysql.cj.jdbc.ServerPreparedStatement;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import java.nio.file.Path;
@@ -42,11 +43,18 @@ final class ProxyFailoverTest {
       reader.run("START TRANSACTION READ ONLY", "SELECT COUNT(*) FROM t");
       session.run(
           BIG_TEMPORARY_TABLE,
-          "SET @v = 'kept', time_zone = '+02:00'",
           "SET sql_require_primary_key = ON, optimizer_switch = 'mrr=off'",
           "DO GET_LOCK('leader', 0)",
           "PREPARE named FROM 'SELECT CONCAT(@v, @@time_zone, LAST_INSERT_ID())'",
           "INSERT INTO t VALUES (NULL, 'one')");
+      ServerPreparedStatement set =
+          session
+              .connection()
+              .prepareStatement("SET @v = ?, time_zone = ?")
+              .unwrap(ServerPreparedStatement.class);
+      set.setString(1, "kept");
+      set.setString(2, "+02:00");
+      set.execute();
       PreparedStatement query =
           session.connection().prepareStatement("SELECT id FROM big WHERE id > ?");
       query.setFetchSize(1);
@@ -60,6 +68,9 @@ final class ProxyFailoverTest {
       assertThat(session.run("EXECUTE named")).isEqualTo("kept+02:001");
       session.fails(3750, "CREATE TABLE keyless (a INT)");
       assertThat(session.run("SELECT @@optimizer_switch")).contains(",mrr=off,");
+      set.setString(1, "moved");
+      set.execute();
+      assertThat(session.run("SELECT @v")).isEqualTo("moved");
       assertThat(List.of(cursor.next(), cursor.next())).containsOnly(true);
       assertThat(cursor.getInt(1)).isEqualTo(3);
       assertThat(session.run(PRIMARY)).isNotEqualTo(before);

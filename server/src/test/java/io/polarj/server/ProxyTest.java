@@ -145,6 +145,24 @@ final class ProxyTest {
   }
 
   @Test
+  void preparedSetChangesTheSessionOnEveryNode() throws Exception {
+    try (SqlSession session = cluster.open("mysql", "&emulateUnsupportedPstmts=false");
+        PreparedStatement set =
+            session.connection().prepareStatement("SET @v = ?, time_zone = ?")) {
+      String state = "SELECT CONCAT(@v, @@time_zone, ' ', @@server_id <> " + primary + ")";
+      set.setString(1, "primary");
+      set.setString(2, "+02:00");
+      set.execute();
+      assertThat(session.run(state)).isEqualTo("primary+02:00 1");
+      session.run("START TRANSACTION READ ONLY", "SELECT COUNT(*) FROM t");
+      set.setString(1, "replica");
+      set.execute();
+      assertThat(session.run("COMMIT", "/* FORCE_PRIMARY */ " + state))
+          .isEqualTo("replica+02:00 0");
+    }
+  }
+
+  @Test
   void persistedVariablesReachTheReplicas() throws Exception {
     try (SqlSession session = cluster.open("mariadb", "");
         Statement statement = session.connection().createStatement()) {

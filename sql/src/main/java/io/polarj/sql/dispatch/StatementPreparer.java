@@ -1,5 +1,6 @@
 package io.polarj.sql.dispatch;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.bind.VirtualTableWrite;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -32,6 +33,9 @@ record StatementPreparer(SqlEngine engine, Session session) {
   PreparedPlan prepare(String sql) {
     MySqlParser.Parsed parsed = SqlEngine.parseWithParameters(session, sql);
     if (parsed.statement() instanceof Statement.Command command) {
+      if (parsed.parameterCount() > 0 && !(command instanceof ProgramCommand.Call)) {
+        requireUpgrade();
+      }
       return engine.prepareUnchecked(session, parsed, describe(command, parsed.parameterCount()));
     }
     try {
@@ -43,6 +47,13 @@ record StatementPreparer(SqlEngine engine, Session session) {
         return engine.prepareUnchecked(session, parsed, List.of());
       }
       throw e;
+    }
+  }
+
+  /** Until then, the proxy can move the statement to a node of release 0.4, which refuses it. */
+  private void requireUpgrade() {
+    if (!engine.engine().formatLevel().atLeast(FormatLevel.V0_5)) {
+      throw SqlError.UNSUPPORTED_PS.with();
     }
   }
 
