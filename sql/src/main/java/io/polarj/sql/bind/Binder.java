@@ -2,7 +2,6 @@ package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.rel.BufferedResult;
 import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.TableLookup;
@@ -183,7 +182,7 @@ public final class Binder {
   private static ResultColumn column(Field field) {
     ColumnType type = MySqlTypes.columnType(field.type());
     ResultColumn origin = field.origin();
-    int flags = origin.flags() | typeFlags(type);
+    int flags = origin.flags() | (type.unsigned() ? ResultColumn.UNSIGNED : 0);
     if (!field.type().isNullable()) {
       flags |= ResultColumn.NOT_NULL;
     }
@@ -195,26 +194,5 @@ public final class Binder {
         origin.originalTable().isEmpty() ? "" : origin.originalName(),
         type,
         flags);
-  }
-
-  private static int typeFlags(ColumnType type) {
-    int flags = type.unsigned() ? ResultColumn.UNSIGNED : 0;
-    if (MySqlTypes.isNumeric(type)) {
-      // The BINARY flag is omitted, because Connector/J would then read a BOOLEAN as bytes.
-      flags |= ResultColumn.NUMERIC;
-    } else if (!MySqlTypes.isString(type) || MySqlTypes.isBinary(type)) {
-      flags |= ResultColumn.BINARY;
-    }
-    TypeKind kind = type.kind();
-    flags |=
-        switch (kind) {
-          case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, JSON ->
-              ResultColumn.BLOB;
-          case ENUM -> ResultColumn.ENUM;
-          case SET -> ResultColumn.SET;
-          case TIMESTAMP -> ResultColumn.TIMESTAMP;
-          default -> 0;
-        };
-    return flags;
   }
 }

@@ -10,6 +10,16 @@ import org.apache.calcite.rel.type.RelDataType;
  */
 record Field(String name, RelDataType type, ResultColumn origin) {
   static Field computed(String name, RelDataType type) {
-    return new Field(name, type, ResultColumn.of(name, MySqlTypes.columnType(type)));
+    return computed(name, type, 0);
+  }
+
+  static Field computed(String name, RelDataType type, int flags) {
+    return new Field(
+        name, type, new ResultColumn("", "", "", name, "", MySqlTypes.columnType(type), flags));
+  }
+
+  /** The same field as one that an outer join or an aggregation can fill with NULL. */
+  Field optional() {
+    return new Field(name, type, origin.withFlags(origin.flags() & ~ResultColumn.NEVER_NULL));
   }
 }

@@ -1,8 +1,6 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnDef;
-import io.polarj.engine.schema.IndexColumn;
-import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.rel.JsonTableRel;
 import io.polarj.sql.bind.rel.LateralJoin;
@@ -150,7 +148,8 @@ final class FromBinder {
             item.operand(0),
             alias.getSimple(),
             item.getOperandList().subList(2, item.operandCount()));
-    if (view.algorithm() == ViewDefinition.Algorithm.TEMPTABLE) {
+    boolean stored = view.algorithm() == ViewDefinition.Algorithm.TEMPTABLE;
+    if (stored) {
       derived = new FromResult(Materialized.ifItCallsFunctions(derived.rel()), derived.sources());
     }
     List<Field> fields =
@@ -166,7 +165,9 @@ final class FromBinder {
                         field.name(),
                         field.name(),
                         field.origin().type(),
-                        field.origin().flags())))
+                        stored
+                            ? ColumnFlags.materialized(field.origin().flags())
+                            : field.origin().flags())))
             .toList();
     if (mergesViews
         && new Updatability(bind.validator).updatable(item.operand(0), view.algorithm())) {
@@ -230,6 +231,7 @@ final class FromBinder {
 
   FromResult scan(PolarTable table, String alias) {
     TableDef def = table.def();
+    int[] flags = ColumnFlags.of(def);
     List<Field> fields = new ArrayList<>(def.columns().size());
     for (int i = 0; i < def.columns().size(); i++) {
       ColumnDef column = def.columns().get(i);
@@ -241,45 +243,27 @@ final class FromBinder {
               column.name(),
               column.name(),
               column.type(),
-              keyFlags(def, i));
+              flags[i]);
       fields.add(new Field(column.name(), MySqlTypes.of(column.type(), column.nullable()), origin));
     }
     RelNode rel = LogicalTableScan.create(bind.cluster, table.as(alias), List.of());
     return FromResult.of(rel, new Source(def.schema(), alias, 0, fields, table, null));
   }
 
-  private static int keyFlags(TableDef def, int column) {
-    int flags = def.columns().get(column).autoIncrement() ? ResultColumn.AUTO_INCREMENT : 0;
-    for (IndexDef index : def.indexes()) {
-      for (int i = 0; i < index.columns().size(); i++) {
-        IndexColumn part = index.columns().get(i);
-        if (part.column() != column) {
-          continue;
-        }
-        if (index.primary()) {
-          flags |= ResultColumn.PRIMARY_KEY;
-        } else if (index.unique() && index.columns().size() == 1) {
-          flags |= ResultColumn.UNIQUE_KEY;
-        } else if (i == 0) {
-          flags |= ResultColumn.MULTIPLE_KEY;
-        }
-      }
-    }
-    return flags;
-  }
-
   private FromResult derived(SqlNode query, String alias, List<SqlNode> columns) {
     QueryResult result = queries.bindTrimmed(query, outer, inheritsOrder || materialized(query));
-    if (materialized(query)
-        || (query instanceof SqlSelect inner
-            && (inner.getFrom() == null || inner.getFetch() != null))) {
+    boolean stored =
+        materialized(query)
+            || (query instanceof SqlSelect inner
+                && (inner.getFrom() == null || inner.getFetch() != null));
+    if (stored) {
       result = queries.rounded(result);
       result = new QueryResult(Materialized.ifItCallsFunctions(result.rel()), result.fields());
     }
     List<String> names = TableNames.simple(columns);
     List<Field> fields = new ArrayList<>();
     for (int i = 0; i < result.fields().size(); i++) {
-      Field field = result.fields().get(i);
+      Field field = nullExtended ? result.fields().get(i).optional() : result.fields().get(i);
       String name = names.isEmpty() ? field.name() : names.get(i);
       ResultColumn origin = field.origin();
       fields.add(
@@ -293,7 +277,7 @@ final class FromBinder {
                   name,
                   origin.originalName(),
                   origin.type(),
-                  origin.flags())));
+                  stored ? ColumnFlags.materialized(origin.flags()) : origin.flags())));
     }
     return FromResult.of(result.rel(), new Source("", alias, 0, fields));
   }

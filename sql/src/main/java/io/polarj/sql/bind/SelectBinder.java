@@ -9,6 +9,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.parse.ast.MySqlOperators;
+import io.polarj.sql.session.result.ResultColumn;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -224,13 +226,28 @@ final class SelectBinder {
     SqlNode expression = item.operand(0);
     String name = ((SqlIdentifier) item.operand(1)).getSimple();
     RexNode node = binder.bind(expression);
-    int field =
-        expression instanceof SqlIdentifier column ? output.find(ColumnName.of(column)) : -1;
+    int field = expression instanceof SqlIdentifier id ? output.find(ColumnName.of(id)) : -1;
     projected.add(node);
-    fields.add(
-        field < 0
-            ? Field.computed(name, node.getType())
-            : new Field(name, node.getType(), from.field(field).origin()));
+    if (field < 0) {
+      fields.add(Field.computed(name, node.getType(), ColumnFlags.of(expression, node)));
+    } else {
+      fields.add(new Field(name, node.getType(), origin(field)));
+    }
+  }
+
+  /** Aggregation gives a column NULLs only in a row that stands for no group or for several. */
+  private ResultColumn origin(int field) {
+    ResultColumn origin = from.field(field).origin();
+    if (grouping == null) {
+      return origin;
+    }
+    SqlNodeList keys = select.getGroup();
+    if (keys == null || keys.isEmpty() || keys.getFirst().getKind() == SqlKind.ROLLUP) {
+      return from.field(field).optional().origin();
+    }
+    return from.rel().getRowType().getFieldList().get(field).getType().isNullable()
+        ? origin
+        : origin.withFlags(origin.flags() | ResultColumn.NEVER_NULL);
   }
 
   /** Returns the projected field to sort by, adding it if necessary, or -1 for a constant. */

@@ -11,8 +11,10 @@ import java.util.function.BiFunction;
 
 /** Derives the columns of a view or of CREATE TABLE ... SELECT from the result of its query. */
 public record ResultDefinitions(BiFunction<String, String, TableDef> tables) {
-  private static final int MAX_VARCHAR = 16383;
-  private static final int MAX_VARBINARY = 65532;
+  /** As in MySQL, a longer string becomes TEXT or BLOB, so that a row can have many. */
+  private static final int MAX_IN_ROW = 512;
+
+  private static final int MAX_BLOB_BYTES = 65535;
 
   public ColumnDef definition(ResultColumn column) {
     boolean nullable = (column.flags() & ResultColumn.NOT_NULL) == 0;
@@ -50,15 +52,19 @@ public record ResultDefinitions(BiFunction<String, String, TableDef> tables) {
     }
     return switch (type.kind()) {
       case DECIMAL -> MySqlTypes.decimal(type.length(), type.scale());
-      case VARCHAR, CHAR -> type.length() <= MAX_VARCHAR ? type : sized(type, TypeKind.LONGTEXT);
-      case VARBINARY, BINARY ->
-          type.length() <= MAX_VARBINARY ? type : sized(type, TypeKind.LONGBLOB);
+      case VARCHAR, CHAR -> sized(type, TypeKind.TEXT, TypeKind.LONGTEXT);
+      case VARBINARY, BINARY -> sized(type, TypeKind.BLOB, TypeKind.LONGBLOB);
       default -> type;
     };
   }
 
-  private static ColumnType sized(ColumnType type, TypeKind kind) {
-    return new ColumnType(kind, false, 0, 0, type.collation(), List.of());
+  private static ColumnType sized(ColumnType type, TypeKind large, TypeKind largest) {
+    if (type.length() <= MAX_IN_ROW) {
+      return type;
+    }
+    long bytes = (long) type.length() * type.collation().characterSet().maxBytes();
+    return new ColumnType(
+        bytes <= MAX_BLOB_BYTES ? large : largest, false, 0, 0, type.collation(), List.of());
   }
 
   private static String zero(ColumnType type) {

@@ -40,8 +40,12 @@ public final class Corpus {
 
   /** Connects as root to the server on loopback, and gives the file an empty database. */
   public static Answers connect(int port, Path file, boolean prepared) throws SQLException {
-    String database = file.getFileName().toString().replaceFirst("\\.sql$", "").replace('-', '_');
-    return new Answers("jdbc:mariadb://127.0.0.1:" + port + "/", "user=root", database, prepared);
+    return new Answers(
+        "jdbc:mariadb://127.0.0.1:" + port + "/", "user=root", database(file), prepared);
+  }
+
+  static String database(Path file) {
+    return file.getFileName().toString().replaceFirst("\\.sql$", "").replace('-', '_');
   }
 
   /** Starts the server whose answers the corpus holds. */

@@ -90,6 +90,10 @@ public record Example(
     return new IllegalArgumentException("line " + (index + 1) + ": " + problem);
   }
 
+  boolean fails() {
+    return !expected.isEmpty() && expected.getFirst().startsWith("error ");
+  }
+
   /** Describes how an answer departs from the expected one. */
   String mismatch(Path file, List<String> wanted, List<String> answer) {
     return "%s:%d: %s%n  expected %s%n  answered %s"

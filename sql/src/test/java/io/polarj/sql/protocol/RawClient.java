@@ -63,7 +63,8 @@ public final class RawClient implements AutoCloseable {
     return connect(port, user, schema, Capabilities.LOCAL_FILES | (compressed ? COMPRESS : 0));
   }
 
-  static RawClient connect(int port, String user, String schema, int capabilities)
+  /** Logs in with further capabilities. */
+  public static RawClient connect(int port, String user, String schema, int capabilities)
       throws IOException {
     RawClient client = new RawClient(new Socket(InetAddress.getLoopbackAddress(), port));
     client.read();

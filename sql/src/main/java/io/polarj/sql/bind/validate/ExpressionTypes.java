@@ -13,6 +13,7 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.WindowCall;
+import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.type.Collations;
 import io.polarj.sql.value.type.Derivation;
@@ -162,8 +163,14 @@ final class ExpressionTypes {
   }
 
   private ColumnType userVariable(String name) {
-    return strings.userVariable(
-        valueType(session.userVariable(name).value()), session.userVariable(name).collation());
+    UserVariable variable = session.userVariable(name);
+    ColumnType type =
+        switch (variable.value()) {
+          case String _ -> MySqlTypes.string(Integer.MAX_VALUE, DEFAULT);
+          case byte[] _ -> MySqlTypes.binary(Integer.MAX_VALUE);
+          case null, default -> valueType(variable.value());
+        };
+    return strings.userVariable(type, variable.collation());
   }
 
   private static ColumnType valueType(Object value) {

@@ -7,9 +7,11 @@ import static io.polarj.sql.expr.function.StringFunction.define;
 import static io.polarj.sql.expr.function.StringFunction.defineLenient;
 import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.function.StringFunction;
+import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -26,12 +28,23 @@ public final class EncryptionFunctions {
 
   private EncryptionFunctions() {}
 
+  /** Padding adds up to a block, and deflating up to a few bytes in a thousand. */
+  private static ColumnType slightlyLonger(Derivation derivation, List<ColumnType> types) {
+    ColumnType type = types.getFirst();
+    long bytes = (long) MySqlTypes.length(type) * type.collation().characterSet().maxBytes();
+    return StringFunction.Result.binary(bytes + bytes / 100 + 32).infer(derivation, types);
+  }
+
   public static void register() {
-    StringFunction.Result binary = StringFunction.Result.binary(65535);
+    StringFunction.Result binary = EncryptionFunctions::slightlyLonger;
     defineLenient("AES_ENCRYPT", 2, 6, binary, List.of(BYTES), AesCall::encrypt);
     defineLenient("AES_DECRYPT", 2, 6, binary, List.of(BYTES), AesCall::decrypt);
     define("COMPRESS", binary, List.of(BYTES), a -> deflated(a.bytes(0)));
-    define("UNCOMPRESS", binary, List.of(BYTES), a -> inflated(a.bytes(0)));
+    define(
+        "UNCOMPRESS",
+        StringFunction.Result.binary(Integer.MAX_VALUE),
+        List.of(BYTES),
+        a -> inflated(a.bytes(0)));
     define(
         "UNCOMPRESSED_LENGTH",
         StringFunction.Result.INTEGER,

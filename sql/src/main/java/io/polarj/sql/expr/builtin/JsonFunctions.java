@@ -12,6 +12,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.convert.JsonArguments;
 import io.polarj.sql.expr.function.CallCompiler;
+import io.polarj.sql.expr.function.FunctionDef.TypeRule;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.value.json.BinaryJsonSize;
 import io.polarj.sql.value.json.JsonDocuments;
@@ -30,9 +31,7 @@ import java.util.stream.Stream;
 public final class JsonFunctions {
   private static final ColumnType JSON =
       new ColumnType(TypeKind.JSON, false, 0, 0, Collation.UTF8MB4_BIN, List.of());
-  private static final ColumnType TEXT =
-      MySqlTypes.string(Integer.MAX_VALUE, Collation.UTF8MB4_BIN)
-          .withCoercibility(Coercibility.COERCIBLE);
+  private static final ColumnType TEXT = text(Integer.MAX_VALUE);
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private interface Edit {
@@ -49,12 +48,23 @@ public final class JsonFunctions {
         JSON,
         a -> NODES.arrayNode().addAll(IntStream.range(0, a.count()).mapToObj(a::value).toList()));
     lenient("JSON_OBJECT", 0, -1, JSON, JsonFunctions::object);
-    strict("JSON_QUOTE", 1, 1, TEXT, a -> NODES.textNode(a.string(0)));
-    strict("JSON_UNQUOTE", 1, 1, TEXT, JsonFunctions::unquote);
+    textOf("JSON_QUOTE", JsonFunctions::quotedType, a -> NODES.textNode(a.string(0)));
+    textOf(
+        "JSON_UNQUOTE", types -> text(MySqlTypes.length(types.getFirst())), JsonFunctions::unquote);
     strict("JSON_PRETTY", 1, 1, TEXT, a -> JsonText.pretty(a.document(0)));
     queries();
     edits();
     schemas();
+  }
+
+  /** An escape has up to six characters. */
+  private static ColumnType quotedType(List<ColumnType> types) {
+    return text(6L * MySqlTypes.length(types.getFirst()) + 2);
+  }
+
+  private static ColumnType text(long length) {
+    return MySqlTypes.string(length, Collation.UTF8MB4_BIN)
+        .withCoercibility(Coercibility.COERCIBLE);
   }
 
   private static void schemas() {
@@ -145,8 +155,17 @@ public final class JsonFunctions {
     lenient(name, min, max, type, a -> a.anyNull() ? null : body.apply(a));
   }
 
+  private static void textOf(String name, TypeRule type, Function<JsonArguments, Object> body) {
+    define(name, 1, 1, type, a -> a.anyNull() ? null : body.apply(a));
+  }
+
   private static void lenient(
       String name, int min, int max, ColumnType type, Function<JsonArguments, Object> body) {
+    define(name, min, max, FunctionRegistry.always(type), body);
+  }
+
+  private static void define(
+      String name, int min, int max, TypeRule type, Function<JsonArguments, Object> body) {
     String lowerName = name.toLowerCase(Locale.ROOT);
     CallCompiler compiler =
         (call, operands) -> {
@@ -165,7 +184,7 @@ public final class JsonFunctions {
             return result instanceof JsonNode node ? JsonText.print(node) : result;
           };
         };
-    FunctionRegistry.lenient(name, min, max, FunctionRegistry.always(type), compiler);
+    FunctionRegistry.lenient(name, min, max, type, compiler);
   }
 
   private static void edit(String name, Edit edit) {

@@ -69,12 +69,13 @@ final class StringEncodings {
         StringEncodings::unhex);
     define(
         "TO_BASE64",
-        Result.ascii(Integer.MAX_VALUE),
+        (_, types) -> base64Type(types.getFirst()),
         List.of(BYTES),
         a -> a.fits(a.bytes(0).length * 4.0 / 3) ? BASE64.encodeToString(a.bytes(0)) : null);
     define(
         "FROM_BASE64",
-        Result.binary(Integer.MAX_VALUE),
+        (derivation, types) ->
+            Result.binary(MySqlTypes.length(types.getFirst())).infer(derivation, types),
         List.of(OPTION),
         StringEncodings::fromBase64);
     defineLenient(
@@ -103,6 +104,13 @@ final class StringEncodings {
       }
     }
     return out.toByteArray();
+  }
+
+  /** Four characters for three bytes, and a line break after 76 characters. */
+  private static ColumnType base64Type(ColumnType type) {
+    long bytes = (long) MySqlTypes.length(type) * type.collation().characterSet().maxBytes();
+    long characters = 4 * Math.ceilDiv(bytes, 3);
+    return Derivation.NUMERIC.string(characters + characters / 76);
   }
 
   private static ColumnType hexType(List<ColumnType> types) {

@@ -15,6 +15,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.StringArguments;
 import io.polarj.sql.expr.function.StringFunction.Result;
+import io.polarj.sql.value.type.Derivation;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
@@ -121,27 +122,42 @@ public final class StringFunctions {
         "EXPORT_SET",
         3,
         5,
-        Result.LONG_STRING,
+        (derivation, types) ->
+            derivation.string(
+                Long.SIZE
+                    * types.stream()
+                        .skip(1)
+                        .limit(3)
+                        .mapToLong(type -> derivation.lengthOf(type) + 1)
+                        .sum()),
         List.of(BITS, STRING, STRING, STRING, INTEGER),
         StringFunctions::exportSet);
     define(
         "REPEAT",
-        Result.LONG_STRING,
+        Result.counted(
+            1,
+            (derivation, types, count) ->
+                derivation.string(
+                    count * Math.min(Integer.MAX_VALUE, derivation.lengthOf(types.getFirst())))),
         List.of(STRING, INTEGER),
         a -> repeat(a, a.string(0), a.integer(1)));
     define(
         "SPACE",
-        Result.ascii(Integer.MAX_VALUE),
+        Result.counted(0, (_, _, count) -> Derivation.NUMERIC.string(count)),
         List.of(INTEGER),
         a -> repeat(a, " ", a.integer(0)));
-    define("LPAD", Result.LONG_STRING, List.of(STRING, INTEGER, CONVERTED), a -> pad(a, true));
-    define("RPAD", Result.LONG_STRING, List.of(STRING, INTEGER, CONVERTED), a -> pad(a, false));
+    Result padded = Result.counted(1, (derivation, _, count) -> derivation.string(count));
+    define("LPAD", padded, List.of(STRING, INTEGER, CONVERTED), a -> pad(a, true));
+    define("RPAD", padded, List.of(STRING, INTEGER, CONVERTED), a -> pad(a, false));
   }
 
   private static void registerEditing() {
     define(
         "REPLACE",
-        Result.LONG_STRING,
+        (derivation, types) ->
+            derivation.string(
+                Math.clamp(derivation.lengthOf(types.get(0)), 0, Integer.MAX_VALUE)
+                    * (long) Math.clamp(derivation.lengthOf(types.get(2)), 1, Integer.MAX_VALUE)),
         List.of(STRING, CONVERTED, CONVERTED),
         StringFunctions::replace);
     define(

@@ -27,6 +27,9 @@ import org.apache.calcite.rex.RexCall;
 
 /** The functions that compare strings under a collation or report that collation. */
 final class StringSearch {
+  /** The weights of a character that expands to several, on three levels. */
+  private static final long MAX_WEIGHT_BYTES = 128;
+
   private static final String SOUNDEX_CODES = "01230120022455012623010202";
 
   private StringSearch() {}
@@ -61,7 +64,9 @@ final class StringSearch {
         a -> soundex(a.string(0)));
     define(
         "WEIGHT_STRING",
-        Result.binary(Integer.MAX_VALUE),
+        (derivation, types) ->
+            Result.binary(MAX_WEIGHT_BYTES * MySqlTypes.length(types.getFirst()))
+                .infer(derivation, types),
         List.of(STRING),
         a ->
             a.collation() == Collation.BINARY

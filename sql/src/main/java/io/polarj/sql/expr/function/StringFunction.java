@@ -72,6 +72,30 @@ public record StringFunction(
 
     ColumnType infer(Derivation derivation, List<ColumnType> arguments);
 
+    /** {@code constants} holds the value of each literal argument. */
+    default ColumnType infer(
+        Derivation derivation, List<ColumnType> arguments, List<Object> constants) {
+      return infer(derivation, arguments);
+    }
+
+    /** A string whose length follows from the count at {@code index}, if that is a literal. */
+    static Result counted(int index, Counted type) {
+      return new Result() {
+        @Override
+        public ColumnType infer(Derivation derivation, List<ColumnType> arguments) {
+          return type.infer(derivation, arguments, Integer.MAX_VALUE);
+        }
+
+        @Override
+        public ColumnType infer(
+            Derivation derivation, List<ColumnType> arguments, List<Object> constants) {
+          return constants.get(index) instanceof Long count && count >= 0
+              ? type.infer(derivation, arguments, Math.min(count, Integer.MAX_VALUE))
+              : infer(derivation, arguments);
+        }
+      };
+    }
+
     /** ASCII text in the connection's collation. */
     static Result ascii(long length) {
       return (derivation, arguments) -> Derivation.NUMERIC.string(length);
@@ -81,6 +105,12 @@ public record StringFunction(
       return (derivation, arguments) ->
           MySqlTypes.binary(length).withCoercibility(Coercibility.COERCIBLE);
     }
+  }
+
+  /** The type of a call for the largest value that its count can have. */
+  @FunctionalInterface
+  public interface Counted {
+    ColumnType infer(Derivation derivation, List<ColumnType> arguments, long count);
   }
 
   /** Registers a strict function that takes exactly these parameters. */
@@ -102,7 +132,7 @@ public record StringFunction(
       Function<StringArguments, Object> body) {
     StringFunction function =
         new StringFunction(name.toLowerCase(Locale.ROOT), parameters, true, result, body);
-    FunctionRegistry.strict(name, min, max, function::type, function);
+    FunctionRegistry.strict(name, min, max, function.typeRule(), function);
   }
 
   /** Registers a function whose body handles NULL arguments. */
@@ -115,7 +145,7 @@ public record StringFunction(
       Function<StringArguments, Object> body) {
     StringFunction function =
         new StringFunction(name.toLowerCase(Locale.ROOT), parameters, false, result, body);
-    FunctionRegistry.lenient(name, min, max, function::type, function);
+    FunctionRegistry.lenient(name, min, max, function.typeRule(), function);
   }
 
   private Parameter parameter(int index) {
@@ -127,6 +157,11 @@ public record StringFunction(
         .filter(i -> parameter(i) == Parameter.STRING)
         .mapToObj(arguments::get)
         .toList();
+  }
+
+  private FunctionDef.ValueRule typeRule() {
+    return (arguments, constants) ->
+        result.infer(Derivation.combine(strings(arguments), name), arguments, constants);
   }
 
   private ColumnType type(List<ColumnType> arguments) {

@@ -41,8 +41,12 @@ public final class FieldType {
 
   private FieldType() {}
 
-  static int of(TypeKind kind) {
-    return switch (kind) {
+  static int of(ResultColumn column) {
+    boolean expression = isExpression(column);
+    if (expression && column.type() == MySqlTypes.NULL) {
+      return NULL;
+    }
+    return switch (column.type().kind()) {
       case TINYINT -> TINY;
       case SMALLINT -> SHORT;
       case MEDIUMINT -> INT24;
@@ -55,7 +59,9 @@ public final class FieldType {
       case YEAR -> YEAR;
       case CHAR, BINARY, ENUM, SET -> STRING;
       case VARCHAR, VARBINARY -> VAR_STRING;
-      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> BLOB;
+      case TINYTEXT, TEXT, TINYBLOB, BLOB -> BLOB;
+      case MEDIUMTEXT, MEDIUMBLOB -> expression ? MEDIUM_BLOB : BLOB;
+      case LONGTEXT, LONGBLOB -> expression ? LONG_BLOB : BLOB;
       case JSON -> JSON;
       case GEOMETRY -> GEOMETRY;
       case DATE -> DATE;
@@ -71,10 +77,6 @@ public final class FieldType {
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, ENUM, SET, JSON -> true;
       default -> false;
     };
-  }
-
-  private static boolean isNumber(TypeKind kind) {
-    return kind.ordinal() <= TypeKind.YEAR.ordinal() && kind != TypeKind.BIT;
   }
 
   /** The maximum length of a value in bytes, which clients use to size their buffers. */
@@ -114,38 +116,54 @@ public final class FieldType {
     return declared ? type.length() : type.unsigned() ? signed - 1 : signed;
   }
 
-  static int decimals(ColumnType type) {
+  static int decimals(ResultColumn column) {
+    ColumnType type = column.type();
     return switch (type.kind()) {
       case DECIMAL, TIME, DATETIME, TIMESTAMP -> type.scale();
       case FLOAT, DOUBLE -> NumericTypes.scale(type);
-      default -> 0;
+      default -> isExpression(column) && MySqlTypes.isString(type) ? NumericTypes.scale(type) : 0;
     };
   }
 
+  private static boolean isExpression(ResultColumn column) {
+    return (column.flags() & ResultColumn.EXPRESSION) != 0;
+  }
+
+  /** Client libraries derive NUM_FLAG from the type, so the server does not send it. */
   static int flags(ResultColumn column) {
     ColumnType type = column.type();
-    int flags = column.flags();
-    if (type.unsigned()) {
+    int flags = column.flags() & 0xffff;
+    if ((column.flags() & ResultColumn.NEVER_NULL) != 0) {
+      flags |= ResultColumn.NOT_NULL;
+    }
+    if (type.unsigned() || type.kind() == TypeKind.BIT || type.kind() == TypeKind.YEAR) {
       flags |= ResultColumn.UNSIGNED;
     }
-    if (type.zerofill()) {
-      flags |= ResultColumn.ZEROFILL;
+    if (!MySqlTypes.isNumeric(type) && (!isText(type.kind()) || type.collation().isBin())) {
+      flags |= ResultColumn.BINARY;
     }
-    if (isNumber(type.kind())) {
-      flags |= ResultColumn.NUMERIC;
-    }
+    return flags | (isExpression(column) ? expressionFlags(type) : storedFlags(type));
+  }
+
+  /** With the BINARY flag, Connector/J would read a BOOLEAN as bytes. */
+  private static int expressionFlags(ColumnType type) {
+    boolean bits =
+        type.kind() == TypeKind.BIT || (type.kind() == TypeKind.TINYINT && type.length() == 1);
+    return (MySqlTypes.isNumeric(type) && !bits) || type.kind() == TypeKind.JSON
+        ? ResultColumn.BINARY
+        : 0;
+  }
+
+  private static int storedFlags(ColumnType type) {
     return switch (type.kind()) {
-      // Clients must see BIT as bytes, because mariadb-dump does not quote numeric columns.
-      case BIT -> (flags | ResultColumn.UNSIGNED) & ~ResultColumn.NUMERIC;
-      case YEAR -> flags | ResultColumn.UNSIGNED | ResultColumn.ZEROFILL;
-      case ENUM -> flags | ResultColumn.ENUM;
-      case SET -> flags | ResultColumn.SET;
-      case TIMESTAMP -> flags | ResultColumn.TIMESTAMP | ResultColumn.BINARY;
-      case BINARY, VARBINARY, DATE, TIME, DATETIME -> flags | ResultColumn.BINARY;
-      case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> flags | ResultColumn.BLOB;
-      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, JSON, GEOMETRY ->
-          flags | ResultColumn.BLOB | ResultColumn.BINARY;
-      default -> flags;
+      case YEAR -> ResultColumn.ZEROFILL;
+      case ENUM -> ResultColumn.ENUM;
+      case SET -> ResultColumn.SET;
+      case JSON -> ResultColumn.BLOB | ResultColumn.BINARY;
+      default ->
+          MySqlTypes.isLarge(type)
+              ? ResultColumn.BLOB
+              : type.zerofill() ? ResultColumn.ZEROFILL : 0;
     };
   }
 }

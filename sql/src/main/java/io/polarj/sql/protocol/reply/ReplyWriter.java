@@ -145,8 +145,8 @@ public final class ReplyWriter {
     out.writeLengthEncoded(encoding.metadata(label(column.originalName())));
     out.writeByte(0x0c).writeShort(collation.id());
     out.writeInt((int) FieldType.displayBytes(type, collation.characterSet().maxBytes()));
-    out.writeByte(FieldType.of(type.kind())).writeShort(FieldType.flags(column));
-    out.writeByte(FieldType.decimals(type)).writeZeros(2);
+    out.writeByte(FieldType.of(column)).writeShort(FieldType.flags(column));
+    out.writeByte(FieldType.decimals(column)).writeZeros(2);
     if (withDefault) {
       out.writeByte(0xfb);
     }

@@ -2,7 +2,10 @@ package io.polarj.sql.session.result;
 
 import io.polarj.engine.schema.ColumnType;
 
-/** The metadata of a result column. Absent names are empty. {@code flags} are the protocol's. */
+/**
+ * The metadata of a result column. Absent names are empty. The low 16 bits of {@code flags} are the
+ * protocol's, except those that follow from the type. The higher bits stay in the server.
+ */
 public record ResultColumn(
     String schema,
     String table,
@@ -23,7 +26,19 @@ public record ResultColumn(
   public static final int AUTO_INCREMENT = 512;
   public static final int TIMESTAMP = 1024;
   public static final int SET = 2048;
-  public static final int NUMERIC = 32768;
+  public static final int NO_DEFAULT = 4096;
+  public static final int ON_UPDATE_NOW = 8192;
+  public static final int PART_OF_KEY = 16384;
+
+  /** The values come straight from an expression, and not from a table's column. */
+  public static final int EXPRESSION = 1 << 16;
+
+  /** Clients see NOT_NULL, but a table or view that is defined from the column allows NULL. */
+  public static final int NEVER_NULL = 1 << 17;
+
+  public ResultColumn withFlags(int newFlags) {
+    return new ResultColumn(schema, table, originalTable, name, originalName, type, newFlags);
+  }
 
   /** A computed column without a table. */
   public static ResultColumn of(String name, ColumnType type) {
