@@ -2,7 +2,6 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mysql.cj.jdbc.ServerPreparedStatement;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import java.nio.file.Path;
@@ -35,7 +34,8 @@ final class ProxyFailoverTest {
   @Test
   void sessionsKeepTheirStateThroughASwitchover() throws Exception {
     try (ProxiedCluster cluster = new ProxiedCluster(data, 1, false, PATIENT);
-        SqlSession session = cluster.open("mysql", "&useCursorFetch=true");
+        SqlSession session =
+            cluster.open("mysql", "&useCursorFetch=true&emulateUnsupportedPstmts=false");
         SqlSession waiter = cluster.open("mariadb", "");
         SqlSession reader = cluster.open("mariadb", "")) {
       String before = session.run(PRIMARY);
@@ -47,11 +47,7 @@ final class ProxyFailoverTest {
           "DO GET_LOCK('leader', 0)",
           "PREPARE named FROM 'SELECT CONCAT(@v, @@time_zone, LAST_INSERT_ID())'",
           "INSERT INTO t VALUES (NULL, 'one')");
-      ServerPreparedStatement set =
-          session
-              .connection()
-              .prepareStatement("SET @v = ?, time_zone = ?")
-              .unwrap(ServerPreparedStatement.class);
+      PreparedStatement set = session.connection().prepareStatement("SET @v = ?, time_zone = ?");
       set.setString(1, "kept");
       set.setString(2, "+02:00");
       set.execute();
