@@ -117,7 +117,9 @@ void TableOption(Map<String, String> options, boolean ofDatabase) :
         [ <EQ> ] ( <UNSIGNED_INTEGER_LITERAL> { value = token.image; } | value = Word() )
     )
     {
-        options.put(name, name.equals("ENGINE") && value.equalsIgnoreCase("InnoDB") ? "InnoDB" : value);
+        if (!name.equals("PASSWORD")) {
+            options.put(name, name.equals("ENGINE") && value.equalsIgnoreCase("InnoDB") ? "InnoDB" : value);
+        }
         option(ofDatabase ? SqlOption.valueOf(name).ofDatabase() : SqlOption.valueOf(name), first);
     }
 }

@@ -61,6 +61,28 @@ CREATE TABLE with_connection (a INT) CONNECTION='x';
 differs: the ignored option gives warning 1618
 = rows 0
 = warning 1618: <CONNECTION='x'> option ignored: there are no FEDERATED tables
+SHOW CREATE TABLE with_connection;
+= Table | Create Table
+= with_connection | CREATE TABLE `with_connection` (\n  `a` int DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci CONNECTION='x'
+CREATE TABLE with_password (password INT, KEY password (password), CHECK (password > 0)) PASSWORD='x';
+differs: the ignored option gives warning 1618
+= rows 0
+= warning 1618: <PASSWORD='x'> option ignored: access is controlled by privileges
+ALTER TABLE with_password PASSWORD 'y', ADD secondary_engine INT AFTER password;
+differs: the ignored option gives warning 1618
+= rows 0
+= warning 1618: <PASSWORD 'y'> option ignored: access is controlled by privileges
+INSERT INTO with_password SET password = 1;
+= rows 1
+UPDATE with_password password SET password = password.password + 1 WHERE password = 1;
+= rows 1
+SELECT password, secondary_engine password FROM with_password;
+= password | password
+= 2 | NULL
+CREATE TABLE with_secondary (a INT) SECONDARY_ENGINE=NULL SECONDARY_ENGINE_ATTRIBUTE='{}';
+differs: the ignored option gives warning 1618
+= rows 0
+= warning 1618: <SECONDARY_ENGINE_ATTRIBUTE='{}'> option ignored: there are no secondary engines
 CREATE TABLE with_delay_key_write (a INT) DELAY_KEY_WRITE=1;
 differs: the ignored option gives warning 1618
 = rows 0

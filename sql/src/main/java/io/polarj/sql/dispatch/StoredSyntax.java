@@ -21,6 +21,10 @@ final class StoredSyntax {
           Pattern.compile(" WITH QUERY EXPANSION "),
           "an account's comment or attribute",
           Pattern.compile(" (CREATE|ALTER) USER [^;]{0,1000} (COMMENT|ATTRIBUTE) '"),
+          "the table option PASSWORD or SECONDARY_ENGINE",
+          Pattern.compile(
+              " TABLE [^;]{0,10000}(?<! CHANGE| COLUMN) (PASSWORD|SECONDARY_ENGINE\\w*)( =)? "
+                  + "('|NULL|RAPID) [^();]{0,1000}(;|$)"),
           "this spelling of a type",
           Pattern.compile(
               """

@@ -24,6 +24,7 @@ final class StoredSyntaxTest {
           "CREATE PROCEDURE p2(a NCHAR VARCHAR(3)) DO a",
           "CREATE PROCEDURE p3(a SQL_TSI_YEAR) DO a",
           "CREATE PROCEDURE p4() CREATE USER u COMMENT 'c'",
+          "CREATE PROCEDURE p5() CREATE TABLE u (a INT) PASSWORD = 'x'",
           "CREATE USER u ATTRIBUTE '{}'");
 
   @Test
@@ -33,6 +34,7 @@ final class StoredSyntaxTest {
       root.run(
           "CREATE TABLE t (a TEXT, b CHAR(2) ASCII, byte CHAR BYTE, FULLTEXT (a)) ENGINE = MyISAM COMMENT 'UpdateXML('");
       root.run("CREATE VIEW v AS SELECT a FROM t WHERE MATCH (a) AGAINST ('x' IN BOOLEAN MODE)");
+      root.run("CREATE TABLE logins (password TEXT CHECK (password = ''))");
       root.run("SELECT ExtractValue('<a/>', '/a')");
       for (String sql : NEW) {
         assertThat(root.query(sql).message()).as(sql).contains("polarj upgrade finalize");

@@ -104,9 +104,11 @@ public final class CreateStatements {
     if (!hints.isEmpty()) {
       text.append(' ').append(hints);
     }
-    String comment = table.options().getOrDefault("COMMENT", "");
-    if (!comment.isEmpty()) {
-      text.append(" COMMENT=").append(TypeText.quote(comment));
+    for (String name : List.of("COMMENT", "CONNECTION")) {
+      String value = table.options().getOrDefault(name, "");
+      if (!value.isEmpty()) {
+        text.append(' ').append(name).append('=').append(TypeText.quote(value));
+      }
     }
     if (Partitioning.of(table) != null) {
       text.append('\n').append(new PartitionText(table, quote).clause());
