@@ -231,7 +231,7 @@ class RandomShapesTest {
     Geometry ours = new WKTReader().read(ours(text));
     Geometry theirs = new WKTReader().read(mysql(text));
     expect(
-        ours.isEmpty() || theirs.isEmpty()
+        (ours.isEmpty() || theirs.isEmpty())
             ? ours.isEmpty() == theirs.isEmpty()
             : Math.abs(ours.getArea() - theirs.getArea()) < 1e-4
                 && DiscreteHausdorffDistance.distance(ours, theirs) < 1e-4,
