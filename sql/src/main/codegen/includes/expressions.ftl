@@ -367,7 +367,7 @@ SqlNode TemporalLiteral() :
     }
 }
 
-/** The ODBC escapes d, t and ts. */
+/** The ODBC escapes d, t and ts. Around anything but a string, they have no effect. */
 SqlNode OdbcTemporalLiteral() :
 {
     final String kind;
@@ -380,8 +380,14 @@ SqlNode OdbcTemporalLiteral() :
         require(lexed(1).is("D") || lexed(1).is("T") || lexed(1).is("TS"));
         kind = lexed(1).is("D") ? "DATE" : lexed(1).is("T") ? "TIME" : "TIMESTAMP";
     }
-    <IDENTIFIER> value = StringLiteral() { type = TemporalKeywords.literal(kind, token.image, allowsInvalidDates()); } <RBRACE>
-    { return SqlStdOperatorTable.CAST.createCall(getPos(), value, CastType.spec(type, getPos())); }
+    <IDENTIFIER>
+    (
+        LOOKAHEAD({ lexed(1).kind() != TokenKind.STRING })
+        value = Expression(ExprContext.ACCEPT_SUB_QUERY) <RBRACE> { return value; }
+    |
+        value = StringLiteral() { type = TemporalKeywords.literal(kind, token.image, allowsInvalidDates()); } <RBRACE>
+        { return SqlStdOperatorTable.CAST.createCall(getPos(), value, CastType.spec(type, getPos())); }
+    )
 }
 
 /** INTERVAL value unit, an operand of date arithmetic. */

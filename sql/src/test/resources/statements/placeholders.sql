@@ -177,3 +177,10 @@ EXECUTE s USING @price;
 = 5
 EXECUTE s USING @none;
 = error 3586 HY000: Window '<unnamed window>': frame start or end is negative, NULL or of non-integral type
+SET @day = '2024-01-02', @code = 65, @format = 'USA';
+= rows 0
+PREPARE s FROM 'SELECT {d ?} AS d, CHAR(? USING utf8mb4) AS c, GET_FORMAT(DATE, ?) AS f';
+= rows 0
+EXECUTE s USING @day, @code, @format;
+= d | c | f
+= 2024-01-02 | A | %m.%d.%Y

@@ -45,6 +45,10 @@ WITH RECURSIVE c (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c WHERE n < 1001) 
 = 1001
 WITH RECURSIVE c (s) AS (SELECT 'a' UNION ALL SELECT CONCAT(s, 'a') FROM c) SELECT COUNT(*) FROM c;
 = error 1406 22001: Data too long for column 's' at row 1
+WITH RECURSIVE c (n, s) AS (SELECT 1, LPAD(1, 2, '0') UNION ALL SELECT n + 1, CONCAT(s, '/', n) FROM c WHERE n < 3) SELECT MAX(s) AS s FROM c;
+differs: a padded string may grow, as in release 0.4
+= s
+= 01/1/2
 WITH RECURSIVE c AS (SELECT * FROM c) SELECT * FROM c;
 = error 3573 HY000: Recursive Common Table Expression 'c' should contain a UNION
 WITH RECURSIVE c (n) AS (SELECT n FROM c UNION SELECT 1) SELECT * FROM c;

@@ -17,6 +17,8 @@ final class StoredSyntax {
       Map.of(
           "an XML function",
           Pattern.compile("(?<! \\.) (EXTRACTVALUE|UPDATEXML) \\("),
+          "an ODBC escape of an expression",
+          Pattern.compile(" \\{ (D|T|TS) [^']"),
           "query expansion",
           Pattern.compile(" WITH QUERY EXPANSION "),
           "an account's comment or attribute",

@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.schema.Coercibility;
 import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.validate.FromColumns.Column;
 import io.polarj.sql.error.SqlError;
@@ -566,11 +567,14 @@ public final class MySqlValidator extends SqlValidatorImpl {
         instanceof RecursiveQuery.Seed seed)) {
       return null;
     }
-    rowType(seed)
-        .getFieldList()
-        .forEach(field ->
-            type.add(
-                field.getName(), typeFactory.createTypeWithNullability(field.getType(), true)));
+    for (RelDataTypeField field : rowType(seed).getFieldList()) {
+      ColumnType seeded = MySqlTypes.columnType(field.getType());
+      type.add(
+          field.getName(),
+          MySqlTypes.isString(seeded) && seed.leavesLengthOpen(field.getIndex())
+              ? MySqlTypes.of(MySqlTypes.string(Integer.MAX_VALUE, seeded.collation()), true)
+              : typeFactory.createTypeWithNullability(field.getType(), true));
+    }
     return type.build();
   }
 

@@ -35,7 +35,27 @@ public final class RecursiveQuery extends SqlWith {
           query,
           SqlLiteral.createBoolean(false, SqlParserPos.ZERO));
     }
+
+    /** Whether later rows may be longer than the seed's in that column, unlike in MySQL. */
+    boolean leavesLengthOpen(int column) {
+      return blocks(query)
+          .anyMatch(block ->
+              block instanceof SqlSelect select
+                  && column < select.getSelectList().size()
+                  && callsOpenEnded(select.getSelectList().get(column)));
+    }
+
+    private static boolean callsOpenEnded(SqlNode expression) {
+      String function = Expressions.function(expression);
+      return (function != null && OPEN_ENDED.contains(function))
+          || Expressions.children(expression).stream().anyMatch(Seed::callsOpenEnded);
+    }
   }
+
+  /** Their results were LONGTEXT up to release 0.4, so its queries have no CAST around them. */
+  private static final Set<String> OPEN_ENDED =
+      Set.of(
+          "LPAD", "RPAD", "REPEAT", "SPACE", "REPLACE", "EXPORT_SET", "TO_BASE64", "FROM_BASE64");
 
   private final boolean distinct;
   private final SqlNode offset;
