@@ -1,10 +1,13 @@
 package io.polarj.sql.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.schema.IndexStructure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Statements that use a SPATIAL index have the results that they have on a table without it. */
 @NullMarked
@@ -118,6 +122,37 @@ class SpatialTwinTest {
     client.run("COMMIT");
     assertThat(matches).isGreaterThan(3 * ROUNDS);
     assertThat(client.run("CHECK TABLE indexed").values()).hasSize(1);
+    assertThat(server.engine.diagnostics().check()).isEqualTo(List.of());
+  }
+
+  /** The transaction ends only when the build has read its snapshot and waits for the writers. */
+  @ParameterizedTest
+  @EnumSource
+  void aBuildFollowsConcurrentWrites(IndexStructure structure) throws IOException {
+    RandomShapes shapes = new RandomShapes(random, 4326, true);
+    write(
+        "CREATE TABLE $t (id INT PRIMARY KEY, g GEOMETRY NOT NULL SRID 4326) ENGINE = "
+            + structure.engineName());
+    for (int id = 0; id < 20; id++) {
+      write("INSERT INTO $t VALUES (%d, %s)".formatted(id, shapes.any()));
+    }
+    client.run("BEGIN");
+    write("DELETE FROM $t WHERE id < 5");
+    try (RawClient builder = RawClient.connect(server.port)) {
+      byte[] sql = "CREATE SPATIAL INDEX g ON indexed (g)".getBytes(StandardCharsets.UTF_8);
+      builder.send(0, RawClient.command(0x03).writeBytes(sql));
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> !server.engine.lockMonitor().waits().waiters().isEmpty());
+      for (int id = 15; id < 25; id++) {
+        write("REPLACE INTO $t VALUES (%d, %s)".formatted(id, shapes.any()));
+      }
+      client.run("COMMIT");
+      assertThat(builder.read().getByte(0)).as("an OK packet").isZero();
+    }
+    for (int round = 0; round < ROUNDS; round++) {
+      compare("SELECT id FROM $t $hint WHERE MBRIntersects(g, " + shapes.any() + ") ORDER BY id");
+    }
     assertThat(server.engine.diagnostics().check()).isEqualTo(List.of());
   }
 }
