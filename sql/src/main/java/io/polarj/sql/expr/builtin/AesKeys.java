@@ -24,6 +24,7 @@ final class AesKeys {
   private static final int ITERATIONS_LIMIT_BYTES = 6;
   private static final int MIN_ITERATIONS = 1000;
   private static final int MAX_ITERATIONS = 65_535;
+  private static final int ITERATIONS_PER_CHECK = 256;
   private static final Pattern LEADING_NUMBER = Pattern.compile("\\s*\\+?(\\d+)");
 
   private AesKeys() {}
@@ -46,8 +47,8 @@ final class AesKeys {
                       .thenExpand(option(call, INFO_OR_ITERATIONS, OPTION_LIMIT_BYTES), keyBytes));
       case "pbkdf2_hmac" -> {
         byte[] salt = option(call, SALT, OPTION_LIMIT_BYTES);
-        call.context().settings().beforeLongStep();
-        yield Arrays.copyOf(pbkdf2(secret, salt, iterations(call)), keyBytes);
+        byte[] key = pbkdf2(secret, salt, iterations(call), call.context()::checkInterrupted);
+        yield Arrays.copyOf(key, keyBytes);
       }
       default -> throw SqlError.AES_INVALID_KDF_NAME.with();
     };
@@ -90,7 +91,8 @@ final class AesKeys {
    * The first block of PBKDF2 with HMAC-SHA-512. The JDK's implementation takes neither a binary
    * password nor an empty salt.
    */
-  private static byte[] pbkdf2(byte[] secret, byte[] salt, int iterations)
+  private static byte[] pbkdf2(
+      byte[] secret, byte[] salt, int iterations, Runnable checkInterrupted)
       throws GeneralSecurityException {
     Mac mac = Mac.getInstance("HmacSHA512");
     // HMAC pads its key with zeros, so one zero byte stands for the empty key that the JDK refuses.
@@ -99,6 +101,9 @@ final class AesKeys {
     byte[] round = mac.doFinal(new byte[] {0, 0, 0, 1});
     byte[] block = round.clone();
     for (int i = 1; i < iterations; i++) {
+      if (i % ITERATIONS_PER_CHECK == 0) {
+        checkInterrupted.run();
+      }
       round = mac.doFinal(round);
       for (int j = 0; j < block.length; j++) {
         block[j] ^= round[j];
