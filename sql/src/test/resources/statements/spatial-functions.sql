@@ -500,3 +500,19 @@ SELECT ROUND(ST_Y(ST_Transform(ST_SRID(POINT(3, 46.5), 4326), 2154)), 3) origin;
 differs: MySQL's definition has the origin at latitude 46.5111 instead of 46.5
 = origin
 = 6600000
+SELECT ROUND(ST_Longitude(ST_Transform(ST_SRID(POINT(-25000000, 6000000), 3857), 4326)), 6) a, ROUND(ST_Longitude(ST_Transform(ST_SRID(POINT(21000000, 0), 3395), 4326)), 6) b, ROUND(ST_Longitude(ST_Transform(ST_SRID(POINT(20037508.342789244, 0), 3857), 4326)), 6) c;
+= a | b | c
+= 135.421179 | -171.35379 | 180
+SELECT ST_AsText(ST_Transform(ST_GeomFromText('POINT(90 0)', 4326), 3857)) pole;
+= pole
+= NULL
+SET @cap = ST_GeomFromText('POLYGON((88 0,88 120,88 -120,88 0))', 4326), @pole = ST_GeomFromText('POINT(90 30)', 4326);
+= rows 0
+SELECT MBRContains(@cap, ST_GeomFromText('POINT(89.9 180)', 4326)) a, MBRContains(@cap, @pole) b, MBRWithin(@pole, @cap) c, MBRTouches(@cap, @pole) d;
+= a | b | c | d
+= 1 | 1 | 1 | 0
+SET @sector = ST_GeomFromText('POLYGON((80 10,80 50,90 50,90 10,80 10))', 4326), @turned = ST_GeomFromText('POLYGON((90 10,80 10,80 50,90 50,90 10))', 4326);
+= rows 0
+SELECT ST_IsValid(@sector) a, ST_IsValid(@turned) b, ROUND(ST_Area(@sector) / 1e10) c, ROUND(ST_Area(@turned) / 1e10) d, ST_Contains(@sector, ST_GeomFromText('POINT(85 30)', 4326)) e, ST_Contains(@turned, ST_GeomFromText('POINT(85 60)', 4326)) f;
+= a | b | c | d | e | f
+= 1 | 1 | 40 | 40 | 1 | 0

@@ -157,7 +157,7 @@ final class OperatorFunctions {
     return call.number(1);
   }
 
-  private static byte[] transform(SpatialCall call) {
+  private static @Nullable Object transform(SpatialCall call) {
     Shape shape = call.checked(call.geometry(0));
     ReferenceSystem target = call.system(1);
     int source = shape.system().srid();
@@ -170,7 +170,9 @@ final class OperatorFunctions {
     }
     for (Coordinate point : shape.geometry().getCoordinates()) {
       call.budget().step();
-      recent.transformation.apply(point);
+      if (!recent.transformation.apply(point)) {
+        return null;
+      }
     }
     return call.result(shape.geometry(), target);
   }

@@ -74,7 +74,7 @@ final class GeodesicIndex {
   GeodesicIndex unambiguous() {
     if (ambiguous) {
       throw SqlError.NOT_SUPPORTED_YET.with(
-          "an edge between antipodal points; add a vertex between them");
+          "an edge between antipodal points; add a vertex between them, or split the shape");
     }
     return this;
   }

@@ -31,11 +31,10 @@ final class GeodesicPath {
   GeodesicPath(Role role, int part, List<Coordinate> vertices, Geodesic ellipsoid, Budget budget) {
     this.role = role;
     this.part = part;
-    for (int i = 1; i < vertices.size(); i++) {
+    List<Coordinate> distinct = withoutRepeats(vertices);
+    for (int i = 1; i < distinct.size(); i++) {
       budget.step();
-      if (!vertices.get(i - 1).equals2D(vertices.get(i))) {
-        arcs.add(new Arc(ellipsoid, vertices.get(i - 1), vertices.get(i)));
-      }
+      arcs.add(new Arc(ellipsoid, distinct.get(i - 1), distinct.get(i)));
     }
     if (arcs.isEmpty()) {
       arcs.add(new Arc(ellipsoid, vertices.getFirst(), vertices.getFirst()));
@@ -43,6 +42,20 @@ final class GeodesicPath {
     if (isRing()) {
       findEnclosedSide(ellipsoid.EllipsoidArea() / 2, budget);
     }
+  }
+
+  /** A pole is one point at any longitude. The ends stay as they are, so a ring stays closed. */
+  private static List<Coordinate> withoutRepeats(List<Coordinate> vertices) {
+    List<Coordinate> distinct = new ArrayList<>(List.of(vertices.getFirst()));
+    for (Coordinate vertex : vertices) {
+      Coordinate previous = distinct.getLast();
+      if (vertex.y != previous.y || (vertex.x != previous.x && Math.abs(vertex.y) != 90)) {
+        distinct.add(vertex);
+      } else if (distinct.size() > 1) {
+        distinct.set(distinct.size() - 1, vertex);
+      }
+    }
+    return distinct;
   }
 
   private void findEnclosedSide(double hemisphere, Budget budget) {

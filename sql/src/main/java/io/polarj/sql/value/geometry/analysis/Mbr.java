@@ -49,8 +49,11 @@ public record Mbr(Range x, Range y, boolean geographic) {
   }
 
   public boolean covers(Mbr other) {
-    return y.covers(other.y)
-        && ((geographic && x.equals(Range.ALL_LONGITUDES)) || onX(other, Range::covers));
+    return y.covers(other.y) && (hasAllLongitudes() || onX(other, Range::covers));
+  }
+
+  private boolean hasAllLongitudes() {
+    return geographic && x.equals(Range.ALL_LONGITUDES);
   }
 
   public boolean contains(Mbr other) {
@@ -70,7 +73,14 @@ public record Mbr(Range x, Range y, boolean geographic) {
   }
 
   private boolean interiorsIntersect(Mbr other) {
-    return onBothAxes(other, Range::interiorsIntersect);
+    return (hasAllLongitudes() || other.hasAllLongitudes())
+        ? interiorLatitudes().interiorsIntersect(other.interiorLatitudes())
+        : onBothAxes(other, Range::interiorsIntersect);
+  }
+
+  /** A band around the globe has no border at the antimeridian, and a cap has none at its pole. */
+  private Range interiorLatitudes() {
+    return hasAllLongitudes() ? new Range(y.min == -90 ? -91 : y.min, y.max == 90 ? 91 : y.max) : y;
   }
 
   private boolean onBothAxes(Mbr other, BiPredicate<Range, Range> test) {

@@ -31,6 +31,9 @@ public final class Transformation {
   private static final int POLAR_BY_SCALE = 9810;
   private static final int POLAR_BY_PARALLEL = 9829;
 
+  /** A rounded easting of the map's edge stays on its side of the antimeridian. */
+  private static final double EDGE_TOLERANCE = 1e-9;
+
   /** Proj4J's projections, by EPSG's codes of methods. */
   private static final Map<Integer, String> METHODS =
       Map.of(
@@ -78,14 +81,23 @@ public final class Transformation {
     return source.system.srid() == sourceSrid && target.system.srid() == targetSrid;
   }
 
-  /** Converts in place. Throws IllegalArgumentException outside the domain of a projection. */
-  public void apply(Coordinate point) {
+  /**
+   * Converts in place. Returns false for a pole on a Mercator map, which has none. Throws
+   * IllegalArgumentException outside the domain of a projection.
+   */
+  public boolean apply(Coordinate point) {
     try {
       ProjCoordinate degrees = toDegrees(point);
       if (shift != null) {
         degrees = shift.transform(degrees, new ProjCoordinate());
       }
+      if (Math.abs(degrees.y) == 90
+          && target.projection != null
+          && target.projection.isRectilinear()) {
+        return false;
+      }
       point.setCoordinate(fromDegrees(degrees));
+      return true;
     } catch (Proj4jException e) {
       throw new IllegalArgumentException("cannot transform " + point, e);
     }
@@ -96,8 +108,20 @@ public final class Transformation {
       return new ProjCoordinate(system.toDegrees(point.x), system.toDegrees(point.y));
     }
     double unit = ((ReferenceSystem.Projected) source.system).metresPerUnit();
-    return Objects.requireNonNull(source.projection)
-        .inverseProject(new ProjCoordinate(point.x * unit, point.y * unit), new ProjCoordinate());
+    Projection projection = Objects.requireNonNull(source.projection);
+    double easting =
+        projection.isRectilinear() ? wrapped(point.x * unit, projection) : point.x * unit;
+    return projection.inverseProject(
+        new ProjCoordinate(easting, point.y * unit), new ProjCoordinate());
+  }
+
+  /** A Mercator map repeats itself beyond the antimeridian, where Proj4J would clamp it. */
+  private static double wrapped(double easting, Projection mercator) {
+    double halfWidth = Math.PI * mercator.getEquatorRadius() * mercator.getScaleFactor();
+    double fromCentre = easting - mercator.getFalseEasting();
+    return Math.abs(fromCentre) <= halfWidth * (1 + EDGE_TOLERANCE)
+        ? easting
+        : mercator.getFalseEasting() + Math.IEEEremainder(fromCentre, 2 * halfWidth);
   }
 
   private Coordinate fromDegrees(ProjCoordinate degrees) {
@@ -105,9 +129,6 @@ public final class Transformation {
       return new Coordinate(system.fromDegrees(degrees.x), system.fromDegrees(degrees.y));
     }
     Projection projection = Objects.requireNonNull(target.projection);
-    if (Math.abs(degrees.y) == 90 && projection.isRectilinear()) {
-      throw new IllegalArgumentException("Mercator's projection has no poles");
-    }
     ProjCoordinate metres = projection.project(degrees, new ProjCoordinate());
     double unit = ((ReferenceSystem.Projected) target.system).metresPerUnit();
     return new Coordinate(metres.x / unit, metres.y / unit);
