@@ -57,6 +57,9 @@ final class Connection implements ServedConnection, Runnable {
               session.variable(Variables.NET_READ_TIMEOUT));
       work.open(true);
       commands.answer(command);
+      if (session.statement().disconnectsBeforeReply() && !client.closed()) {
+        packets.close(); // The close that KILL has queued would come after the reply.
+      }
       packets.flush();
       work.open(session.placement().holdsNode());
       if (commands.dumpRequested()) {

@@ -36,6 +36,7 @@ public final class CurrentStatement {
   private volatile long sinceMillis;
   private volatile boolean statementKilled;
   private volatile boolean connectionKilled;
+  private boolean released;
   private Instant time = Instant.EPOCH;
   private boolean timeIsSet;
   private long id;
@@ -226,7 +227,13 @@ public final class CurrentStatement {
 
   /** COMMIT RELEASE and ROLLBACK RELEASE: closes the connection after the current reply. */
   public void disconnectAfterReply() {
+    released = true;
     kill(true);
+  }
+
+  /** Whether the connection has been killed, so that the current reply must not be sent. */
+  public boolean disconnectsBeforeReply() {
+    return connectionKilled && !released;
   }
 
   public boolean connectionKilled() {

@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -101,6 +102,20 @@ class WireProtocolTest {
             "SELECT * FROM scanned WHERE id > 1")) {
       assertThat(client.run(keyed).status()).as(keyed).isEqualTo(0x02);
     }
+  }
+
+  @Test
+  void aKilledConnectionGetsNoReply() throws IOException {
+    String id = client.run("SELECT CONNECTION_ID()").values().getFirst();
+    String sleeping =
+        "SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE 'SELECT SLEEP%' AND ID = "
+            + id;
+    client.send(0, RawClient.command(0x03).writeBytes("SELECT SLEEP(600)".getBytes(UTF_8)));
+    try (RawClient killer = RawClient.connect(server.port)) {
+      await().until(() -> !killer.run(sleeping).values().isEmpty());
+      killer.run("KILL " + id);
+    }
+    assertThatThrownBy(client::read).isInstanceOf(IOException.class);
   }
 
   @Test
