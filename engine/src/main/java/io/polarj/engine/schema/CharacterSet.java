@@ -40,7 +40,9 @@ public enum CharacterSet {
   UCS2("UTF-16BE", 2, "ucs2_general_ci", "UCS-2 Unicode"),
   UTF16("UTF-16BE", 4, "utf16_general_ci", "UTF-16 Unicode"),
   UTF16LE("UTF-16LE", 4, "utf16le_general_ci", "UTF-16LE Unicode"),
-  UTF32("UTF-32BE", 4, "utf32_general_ci", "UTF-32 Unicode");
+  UTF32("UTF-32BE", 4, "utf32_general_ci", "UTF-32 Unicode"),
+  /** Needs format level 0.5. */
+  DEC8("ISO-8859-1", 1, "dec8_swedish_ci", "DEC West European");
 
   private final String sqlName = name().toLowerCase(Locale.ROOT);
   private final String javaName;

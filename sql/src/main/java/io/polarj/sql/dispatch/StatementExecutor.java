@@ -246,7 +246,7 @@ public final class StatementExecutor {
     session.audit().runs(statement, outline, parameters, session.currentSchema());
     new Authorizer(session).check(statement);
     CatalogLimit.check(statement, session);
-    StoredDefinitions.requireFormat(statement, outline, engine.engine());
+    StoredDefinitions.requireFormat(statement, outline, session);
     // The plan of any other statement has its warnings.
     if (statement instanceof Statement.Ddl || statement instanceof Statement.Command) {
       outline

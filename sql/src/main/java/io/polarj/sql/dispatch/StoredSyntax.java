@@ -1,6 +1,7 @@
 package io.polarj.sql.dispatch;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.schema.CharacterSet;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.lex.Token;
 import java.util.List;
@@ -19,6 +20,8 @@ final class StoredSyntax {
           Pattern.compile("(?<! \\.) (EXTRACTVALUE|UPDATEXML) \\("),
           "an ODBC escape of an expression",
           Pattern.compile(" \\{ (D|T|TS) [^']"),
+          "the character set dec8",
+          Pattern.compile(" (_DEC8|(SET|CHARSET|COLLATE|USING|NAMES)( =)? DEC8\\w*) "),
           "query expansion",
           Pattern.compile(" WITH QUERY EXPANSION "),
           "an account's comment or attribute",
@@ -51,10 +54,19 @@ final class StoredSyntax {
   }
 
   private static String spelling(Token token) {
+    if (token.introducer() == CharacterSet.DEC8) {
+      return "_DEC8";
+    }
     return switch (token.kind()) {
       case WORD -> token.upper();
       case OPERATOR, INTEGER -> token.text();
-      default -> "'";
+      case STRING -> quoted(String.valueOf(token.value()));
+      default -> quoted(token.text());
     };
+  }
+
+  /** The name of a character set or collation may be quoted. */
+  private static String quoted(String text) {
+    return text.matches("(?i)dec8(_bin|_swedish_ci)?") ? "DEC8" : "'";
   }
 }

@@ -25,7 +25,13 @@ final class StoredSyntaxTest {
           "CREATE PROCEDURE p3(a SQL_TSI_YEAR) DO a",
           "CREATE PROCEDURE p4() CREATE USER u COMMENT 'c'",
           "CREATE PROCEDURE p5() CREATE TABLE u (a INT) PASSWORD = 'x'",
-          "CREATE USER u ATTRIBUTE '{}'");
+          "CREATE USER u ATTRIBUTE '{}'",
+          "CREATE TABLE d1 (a CHAR CHARACTER SET dec8)",
+          "CREATE TABLE d2 (a CHAR) COLLATE = 'dec8_bin'",
+          "CREATE VIEW d3 AS SELECT _dec8 'a' a",
+          "CREATE VIEW d4 AS SELECT {d CONCAT('a')} a",
+          "SET collation_server = dec8_bin",
+          "SET NAMES dec8");
 
   @Test
   void onlyTheNewSyntaxWaits(@TempDir Path directory) throws IOException {

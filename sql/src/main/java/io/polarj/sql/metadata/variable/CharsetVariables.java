@@ -35,11 +35,14 @@ public final class CharsetVariables {
   public static final SystemVariable<CharacterSet> CHARACTER_SET_CLIENT =
       declare(
           implemented("character_set_client", BOTH, CLIENT_CHARSET, CharacterSet.UTF8MB4)
+              .newValues(CharsetVariables::isNew)
               .inPlanKey());
 
   /** The encoding of results. With null or binary, each column is sent in its own. */
   public static final SystemVariable<CharacterSet> CHARACTER_SET_RESULTS =
-      declare(implemented("character_set_results", BOTH, CHARSET_OR_NULL, CharacterSet.UTF8MB4));
+      declare(
+          implemented("character_set_results", BOTH, CHARSET_OR_NULL, CharacterSet.UTF8MB4)
+              .newValues(CharsetVariables::isNew));
 
   /** The collation of literals. */
   public static final SystemVariable<Collation> COLLATION_CONNECTION =
@@ -88,13 +91,20 @@ public final class CharsetVariables {
   private static SystemVariable<Collation> collation(
       String name, Supplier<SystemVariable<CharacterSet>> charset) {
     return implemented(name, BOTH, COLLATION, Collation.DEFAULT)
+        .newValues(value -> isNew(value.characterSet()))
         .alsoSets((values, value) -> values.with(charset.get(), value.characterSet()));
   }
 
   private static SystemVariable<CharacterSet> charset(
       String name, SystemVariable<Collation> collation) {
     return implemented(name, BOTH, CHARSET, CharacterSet.UTF8MB4)
+        .newValues(CharsetVariables::isNew)
         .alsoSets((values, value) -> values.with(collation, value.defaultCollation()));
+  }
+
+  /** Whether release 0.4 lacks the character set. */
+  public static boolean isNew(CharacterSet charset) {
+    return charset == CharacterSet.DEC8;
   }
 
   private static Collation parseCollation(String variable, Object given) {
