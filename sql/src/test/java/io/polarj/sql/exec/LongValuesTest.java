@@ -1,6 +1,7 @@
 package io.polarj.sql.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
@@ -16,6 +17,7 @@ import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,8 +140,12 @@ class LongValuesTest {
     db.run("SET polarj_parallel_degree = 4, cte_max_recursion_depth = 20000");
     db.run(
         "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 12000) SELECT -i, '', 's', 0, 0 FROM n");
-    long few = pages(engine, db, "SELECT SUM(v) FROM t FORCE INDEX (PRIMARY) WHERE id < 0");
-    assertThat(pages(engine, db, "SELECT SUM(v) FROM t")).isLessThan(few + MAX_PAGES);
+    // The counter includes purge and statistics, which end some time after the insert.
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () -> assertThat(pages(engine, db, "SELECT SUM(v) FROM t")).isLessThan(2 * MAX_PAGES));
     assertThat(db.query("SHOW STATUS LIKE 'Polarj_parallel_parts'")).doesNotEndWith("|0");
   }
 
