@@ -172,7 +172,7 @@ class AccountsTest {
     assertThat(app.query("SELECT * FROM absent").error()).isEqualTo(1142);
     List<String> views =
         app.run(
-                "SELECT table_name FROM information_schema.tables WHERE table_schema = 'information_schema' AND table_name NOT LIKE 'INNODB%'")
+                "SELECT table_name FROM information_schema.tables WHERE table_schema = 'information_schema' AND table_name NOT LIKE 'INNODB%' AND table_name <> 'ST_SPATIAL_REFERENCE_SYSTEMS'")
             .values();
     assertThat(views).contains("COLUMNS", "PROCESSLIST", "USER_PRIVILEGES");
     try (var connection =

@@ -102,7 +102,7 @@ final class ConnectionMemoryTest {
   @ValueSource(
       strings = {
         "SELECT 1 FROM documents WHERE body = ''",
-        "SELECT 1 FROM archive WHERE id = 3",
+        "SELECT 1 FROM archive WHERE id = 3 AND body = ''",
         "SELECT 1 FROM documents WHERE id = 3 AND body = '' FOR SHARE",
         "UPDATE documents SET body = ''",
         "DELETE FROM documents",
