@@ -181,11 +181,13 @@ public enum Greed {
 
   /** The comparisons compute no value, so only the stored rows need memory. */
   private static String joinDocuments(String table, int number) {
-    assertThat(number).as("the longest document was not refused").isLessThan(DOCUMENTS);
+    int document = Math.min(number, DOCUMENTS - 1);
+    int tables = 40 * (1 + number - document);
+    assertThat(tables).as("the largest join was not refused").isLessThan(256);
     return "SELECT STRAIGHT_JOIN 1 FROM %s WHERE %s"
         .formatted(
-            list(40, table + " d#"),
-            list(40, "d#.id = " + number + " AND d#.body <> ''").replace(",", " AND"));
+            list(tables, table + " d#"),
+            list(tables, "d#.id = " + document + " AND d#.body <> ''").replace(",", " AND"));
   }
 
   /** Each common table uses the previous one twice. */
