@@ -516,3 +516,8 @@ SET @sector = ST_GeomFromText('POLYGON((80 10,80 50,90 50,90 10,80 10))', 4326),
 SELECT ST_IsValid(@sector) a, ST_IsValid(@turned) b, ROUND(ST_Area(@sector) / 1e10) c, ROUND(ST_Area(@turned) / 1e10) d, ST_Contains(@sector, ST_GeomFromText('POINT(85 30)', 4326)) e, ST_Contains(@turned, ST_GeomFromText('POINT(85 60)', 4326)) f;
 = a | b | c | d | e | f
 = 1 | 1 | 40 | 40 | 1 | 0
+SET @square = 'POLYGON((0 0,4 0,4 4,0 4,0 0))', @mixed = 'GEOMETRYCOLLECTION(POLYGON((10 10,11 10,11 11,10 10)),LINESTRING(2 2,6 2))';
+= rows 0
+SELECT ST_Overlaps(ST_GeomFromText(@square), ST_GeomFromText(@mixed)) a, ST_Overlaps(ST_GeomFromText(@square, 4326), ST_GeomFromText(@mixed, 4326)) b;
+= a | b
+= 0 | 0

@@ -155,7 +155,25 @@ class RandomShapesTest {
       List<String> moved = Stream.of(shapes).map(wkt -> moved(wkt, random)).toList();
       agrees = answer.equals(mysql(call(region, predicate, moved)));
     }
-    expect(agrees, call);
+    expect(
+        agrees || (shapes.length == 2 && mysqlMissesContact(region, shapes[0], shapes[1])), call);
+  }
+
+  /**
+   * Around a pole, MySQL can call shapes disjoint although it finds a vertex of one in the other.
+   */
+  private static boolean mysqlMissesContact(Region region, String a, String b) {
+    return region.name().endsWith("POLE")
+        && mysql(call(region, "ST_Intersects", List.of(a, b))).equals("0")
+        && (mysqlFindsVertex(region, a, b) || mysqlFindsVertex(region, b, a));
+  }
+
+  private static boolean mysqlFindsVertex(Region region, String of, String in) {
+    return VERTEX
+        .matcher(of)
+        .results()
+        .map(vertex -> call(region, "ST_Intersects", List.of(in, "POINT(" + vertex.group() + ")")))
+        .anyMatch(call -> mysql(call).equals("1"));
   }
 
   /** These are listed in the manual. */

@@ -42,7 +42,7 @@ final class Plane extends Space {
       return relate(relation.converse(), b, a);
     }
     PlanarWork.admit(a.planar(), b.planar(), budget);
-    return a.planar().prepared().evaluate(b.planar().geometry(), relation.predicate());
+    return a.planar().prepared().evaluate(b.planar().geometry(), relation.predicate(a.dimension()));
   }
 
   @Override

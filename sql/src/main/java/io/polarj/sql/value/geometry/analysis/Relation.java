@@ -30,7 +30,7 @@ public enum Relation {
     return this == CONTAINS ? WITHIN : this == WITHIN ? CONTAINS : this;
   }
 
-  TopologyPredicate predicate() {
+  TopologyPredicate predicate(int dimension) {
     return switch (this) {
       case INTERSECTS -> RelatePredicate.intersects();
       case CONTAINS -> RelatePredicate.contains();
@@ -38,7 +38,7 @@ public enum Relation {
       case EQUALS -> RelatePredicate.equalsTopo();
       case TOUCHES -> RelatePredicate.touches();
       case CROSSES -> RelatePredicate.crosses();
-      case OVERLAPS -> RelatePredicate.overlaps();
+      case OVERLAPS -> RelatePredicate.matches(overlap(dimension));
     };
   }
 
@@ -50,7 +50,12 @@ public enum Relation {
       case EQUALS -> matrix.isEquals(first, second);
       case TOUCHES -> matrix.isTouches(first, second);
       case CROSSES -> matrix.isCrosses(first, second);
-      case OVERLAPS -> matrix.isOverlaps(first, second);
+      case OVERLAPS -> matrix.matches(overlap(first));
     };
+  }
+
+  /** JTS's own pattern also accepts two areas of which only a collection's line or point meets. */
+  private static String overlap(int dimension) {
+    return dimension + "*T***T**";
   }
 }
