@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(IndexStructure.class)
 @Tag("heavy")
+@Tag("nightly")
 class DifferentialTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int ROUNDS = Boolean.getBoolean("polarj.campaign") ? 10_000 : 200;
