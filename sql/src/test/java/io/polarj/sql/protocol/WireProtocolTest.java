@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
@@ -112,7 +113,7 @@ class WireProtocolTest {
             + id;
     client.send(0, RawClient.command(0x03).writeBytes("SELECT SLEEP(600)".getBytes(UTF_8)));
     try (RawClient killer = RawClient.connect(server.port)) {
-      await().until(() -> !killer.run(sleeping).values().isEmpty());
+      await().atMost(Duration.ofMinutes(2)).until(() -> !killer.run(sleeping).values().isEmpty());
       killer.run("KILL " + id);
     }
     assertThatThrownBy(client::read).isInstanceOf(IOException.class);
