@@ -76,6 +76,15 @@ class LongValuesTest {
     return requests(node) - before;
   }
 
+  /** The counter includes purge, compaction and statistics, which end some time after a write. */
+  private static void assertReadsFewerPages(Engine node, SqlFixture client, String sql, int limit) {
+    await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(pages(node, client, sql)).as(sql).isLessThan(limit));
+  }
+
   private static long requests(Engine node) {
     return node.status().counters().getOrDefault("Innodb_buffer_pool_read_requests", 0L);
   }
@@ -99,7 +108,7 @@ class LongValuesTest {
               "SELECT v FROM t FORCE INDEX (k) WHERE k > 0 FOR SHARE",
               "UPDATE t SET v = 0 WHERE s = 'none'",
               "DELETE FROM t WHERE v < 0")) {
-        assertThat(pages(engine, db, sql)).as("%s in %s", sql, level).isLessThan(MAX_PAGES);
+        assertReadsFewerPages(engine, db, sql, MAX_PAGES);
       }
     }
   }
@@ -128,8 +137,7 @@ class LongValuesTest {
             "SELECT s FROM t ORDER BY id DESC", 25,
             "SELECT s FROM t WHERE id = 3", 5,
             "SELECT MAX(s) FROM t FORCE INDEX (PRIMARY) FOR UPDATE", 59)
-        .forEach((sql, perRow) ->
-            assertThat(pages(engine, db, sql)).as(sql).isLessThan((long) perRow * rows));
+        .forEach((sql, perRow) -> assertReadsFewerPages(engine, db, sql, perRow * rows));
     assertThat(db.query("SELECT s, CRC32(b) FROM t WHERE id = 1"))
         .isEqualTo("s|" + first.getValue());
   }
@@ -140,12 +148,7 @@ class LongValuesTest {
     db.run("SET polarj_parallel_degree = 4, cte_max_recursion_depth = 20000");
     db.run(
         "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 12000) SELECT -i, '', 's', 0, 0 FROM n");
-    // The counter includes purge and statistics, which end some time after the insert.
-    await()
-        .pollInSameThread()
-        .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () -> assertThat(pages(engine, db, "SELECT SUM(v) FROM t")).isLessThan(2 * MAX_PAGES));
+    assertReadsFewerPages(engine, db, "SELECT SUM(v) FROM t", 2 * MAX_PAGES);
     assertThat(db.query("SHOW STATUS LIKE 'Polarj_parallel_parts'")).doesNotEndWith("|0");
   }
 
@@ -159,7 +162,7 @@ class LongValuesTest {
     String sql = "SELECT SUM(v), MAX(s) FROM t";
     String before = reader.query(sql);
     db.run("UPDATE t SET " + change);
-    assertThat(pages(engine, reader, sql)).isLessThan(MAX_PAGES);
+    assertReadsFewerPages(engine, reader, sql, MAX_PAGES);
     assertThat(reader.query(sql)).isEqualTo(before);
     assertThat(reader.query("SELECT SUM(b = REPEAT(MD5(id), 15000)) FROM t")).isEqualTo("" + ROWS);
     reader.run("COMMIT");
@@ -176,7 +179,7 @@ class LongValuesTest {
       replica.applyTo(engine.redo().durableLsn());
       replica.serve();
       SqlFixture reader = new SqlFixture(replica);
-      assertThat(pages(replica, reader, "SELECT SUM(v), MAX(s) FROM t")).isLessThan(MAX_PAGES);
+      assertReadsFewerPages(replica, reader, "SELECT SUM(v), MAX(s) FROM t", MAX_PAGES);
       assertThat(reader.query("SELECT SUM(b = REPEAT(MD5(id), 15000)) FROM t"))
           .isEqualTo("" + ROWS);
     }
