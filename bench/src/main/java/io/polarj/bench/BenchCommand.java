@@ -1,6 +1,7 @@
 package io.polarj.bench;
 
 import io.polarj.bench.compare.CompareCommand;
+import io.polarj.bench.compare.CostCommand;
 import io.polarj.bench.differential.DifferentialCommand;
 import io.polarj.bench.files.FilesCommand;
 import io.polarj.bench.jmh.JmhCommand;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Command;
       SysbenchCommand.class,
       TpccCommand.class,
       CompareCommand.class,
+      CostCommand.class,
       DifferentialCommand.class,
       JmhCommand.class,
       FilesCommand.class

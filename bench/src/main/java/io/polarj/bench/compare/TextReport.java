@@ -92,7 +92,7 @@ final class TextReport {
     return rows;
   }
 
-  private static String table(List<List<String>> rows) {
+  static String table(List<List<String>> rows) {
     int[] widths = new int[rows.getFirst().size()];
     List<String> rule = new ArrayList<>();
     for (int column = 0; column < widths.length; column++) {

@@ -1,0 +1,62 @@
+#!/usr/bin/env bash
+# Measures the README's sysbench figures. Each server is new, and runs alone on the machine.
+#   bench/headline.sh DIRECTORY [SERVER...]
+# Servers: mariadb group galera single processes proxy (default: all). Results accumulate in
+# DIRECTORY/results.json, and the report is DIRECTORY/report.md. Ratios refer to the first server.
+# Environment, with defaults: ROWS=400000 TIME=120 WARMUP=105 LATER_WARMUP=45 MAX_WARMUP=300 PORT=3406
+#   WORKLOADS='write_only read_write point_select'
+set -euo pipefail
+home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+. "$home/bench/cluster-functions"
+all='mariadb group galera single processes proxy'
+usage() { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
+[ $# -ge 1 ] || usage
+directory=$(realpath -m -- "$1")
+shift
+for server; do [[ " $all " = *" $server "* ]] || usage; done
+port=${PORT:-3406} data=$directory/data
+[ ! -e "$data" ] || { echo "$data exists. Stop the server that uses it, and delete it." >&2; exit 1; }
+mkdir -p "$directory"
+
+measure() { # SERVER PORT PID_FILE...
+  local replicas=(--replicas "$1=$((port + 1)),$((port + 2))") warmup=${WARMUP:-105} workload
+  [ "$1" != mariadb ] || replicas=()
+  for workload in ${WORKLOADS:-write_only read_write point_select}; do
+    echo "$1: $workload"
+    cost "$home" "$1=jdbc:mariadb://127.0.0.1:$2/bench" "${replicas[@]}" \
+      --pids "$1=$(cat "${@:3}" | xargs | tr ' ' ,)" --results "$directory/results.json" \
+      --workloads "oltp_$workload" --time "${TIME:-120}" --warmup "$warmup" \
+      --max-warmup $((warmup > ${MAX_WARMUP:-300} ? warmup : ${MAX_WARMUP:-300})) >"$directory/output"
+    sed '1,/^$/d' "$directory/output" >"$directory/report.md"
+    warmup=${LATER_WARMUP:-45}
+  done
+}
+
+peer() { # SERVER SCRIPT PID_FILE...
+  stop() { "$home/bench/$script" stop "$data" && rm -r "$data"; }
+  script=$2
+  "$home/bench/$script" start "$data" "$port" >/dev/null
+  trap stop EXIT
+  measure "$1" "$port" "${@:3}"
+}
+
+polarj() { # SERVER CLIENT_PORT OPTION...
+  prepare_caches "$home" "$directory/caches"
+  trap 'remove_cluster "$home" "$data"' EXIT
+  start_cluster "$home" "$directory/caches" "$data" "$port" "${@:3}"
+  measure "$1" "$2" "$data/polarj.pid"
+}
+
+for server in ${*:-$all}; do
+  (
+    case $server in
+      mariadb) peer mariadb mariadb-peer.sh "$data/pid" ;;
+      group) peer group group-replication-peer.sh "$data"/{1,2,3}/pid ;;
+      galera) peer galera galera-peer.sh "$data"/{1,2,3}/pid ;;
+      single) polarj single "$port" ;;
+      processes) polarj processes "$port" --processes ;;
+      proxy) polarj proxy $((port + 99)) --processes ;;
+    esac
+  )
+done
+cat "$directory/report.md"
