@@ -69,6 +69,7 @@
     <liquibase.version>4.33.0</liquibase.version>
     <hibernate.version>7.1.4.Final</hibernate.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <tpch.version>1.4</tpch.version>
     <postgresql-client.version>42.7.13</postgresql-client.version>
     <mysql-client.version>9.7.0</mysql-client.version>
@@ -184,6 +185,7 @@
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.version}</version></dependency>
       <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version></dependency>
+      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-client.version}</version></dependency>
       <dependency><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId><version>${jts.version}</version></dependency>
       <dependency><groupId>net.sf.geographiclib</groupId><artifactId>GeographicLib-Java</artifactId><version>${geographiclib.version}</version></dependency>

@@ -1,9 +1,12 @@
 package io.polarj.bench.compare;
 
+import io.polarj.bench.jdbc.DuckDb;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** The cache and redo capacity of a server's default engine, in MiB; 0 if it reports no limit. */
 record Capacity(long cacheMib, long redoMib) {
@@ -28,13 +31,22 @@ record Capacity(long cacheMib, long redoMib) {
   /** One line per server, and a warning if they differ. */
   static List<String> describe(List<Comparison.Server> servers) {
     List<String> lines = new ArrayList<>();
+    Set<Capacity> capacities = new HashSet<>();
     for (Comparison.Server server : servers) {
+      if (server.url().startsWith(DuckDb.SCHEME)) {
+        Map<String, String> settings = server.variables();
+        lines.add(
+            "%s: memory limit %s, %s thread(s)"
+                .formatted(server.name(), settings.get("memory_limit"), settings.get("threads")));
+        continue;
+      }
       Capacity capacity = of(server);
+      capacities.add(capacity);
       lines.add(
           "%s: cache %s, redo capacity %s"
               .formatted(server.name(), text(capacity.cacheMib), text(capacity.redoMib)));
     }
-    if (servers.stream().map(Capacity::of).distinct().count() > 1) {
+    if (capacities.size() > 1) {
       lines.add("Warning: the cache or redo capacities differ. Make them equal for a fair result.");
     }
     return lines;

@@ -1,6 +1,7 @@
 package io.polarj.bench.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.polarj.bench.events.EventsWorkload;
 import io.polarj.bench.everyday.EverydayWorkload;
 import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
@@ -17,9 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code polarj bench compare NAME=URL...}. */
@@ -53,13 +51,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      arity = "1..*",
-      paramLabel = "NAME=URL",
-      description =
-          "A server, for example polarj=jdbc:mariadb://127.0.0.1:3406/bench. Ratios are relative"
-              + " to the first one.")
-  private List<String> namedUrls;
+  @Mixin private TargetOptions servers;
 
   @Option(
       names = "--workloads",
@@ -67,7 +59,7 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "oltp_point_select,oltp_read_only,oltp_read_write,oltp_write_only,tpcc",
       description =
-          "tpcc, tpch, large_table, everyday, spatial and any sysbench tests (default: ${DEFAULT-VALUE}).")
+          "tpcc, tpch, events, large_table, everyday, spatial and any sysbench tests (default: ${DEFAULT-VALUE}).")
   private List<String> workloadNames;
 
   @Option(
@@ -124,6 +116,13 @@ public final class CompareCommand implements Callable<Integer> {
       description = "Points in each table of the spatial workload (default: ${DEFAULT-VALUE}).")
   private int spatialSize;
 
+  @Option(
+      names = "--events-size",
+      paramLabel = "ROWS",
+      defaultValue = "2000000",
+      description = "Rows of the events workload (default: ${DEFAULT-VALUE}).")
+  private int eventsSize;
+
   @Mixin private SysbenchOptions sysbench;
   @Mixin private TpccOptions tpcc;
   @Mixin private TpchOptions tpch;
@@ -132,8 +131,9 @@ public final class CompareCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Arguments arguments = new Arguments(spec.commandLine());
-    List<Target> targets = targets(arguments);
+    List<Target> targets = servers.targets(client, arguments);
     Selection workloads = workloads(arguments);
+    checkSupport(targets, workloads, arguments);
     arguments.check(
         !space || !workloads.datasets().isEmpty(),
         "--space needs a workload that keeps its tables, such as oltp_point_select or tpch");
@@ -162,7 +162,13 @@ public final class CompareCommand implements Callable<Integer> {
             new ArrayList<>(),
             new ArrayList<>());
     try {
-      measure(targets, workloads, comparison);
+      try {
+        measure(targets, workloads, comparison);
+      } finally {
+        for (Target target : targets) {
+          target.close();
+        }
+      }
     } catch (SQLException e) {
       comparison.problems().add(SqlErrors.describe(e));
     }
@@ -226,18 +232,18 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private List<Target> targets(Arguments arguments) {
-    List<Target> targets = new ArrayList<>();
-    Set<String> names = new HashSet<>();
-    for (String namedUrl : namedUrls) {
-      int separator = namedUrl.indexOf("=jdbc:");
+  private void checkSupport(List<Target> targets, Selection workloads, Arguments arguments) {
+    if (targets.stream().anyMatch(Target::isDuckDb)) {
       arguments.check(
-          separator > 0, "Specify each server as NAME=jdbc:mariadb://HOST:PORT/DATABASE");
-      String name = namedUrl.substring(0, separator);
-      arguments.check(names.add(name), "Two servers are named '" + name + "'");
-      targets.add(new Target(name, client.endpoint(namedUrl.substring(separator + 1), arguments)));
+          workloads.throughput().isEmpty()
+              && workloads.timed().stream().allMatch(TimedWorkload::runsOnDuckDb),
+          "DuckDB runs only --workloads tpch and events");
+      arguments.check(!space, "--space cannot measure DuckDB");
     }
-    return targets;
+    arguments.check(
+        targets.stream().allMatch(target -> target.writer().isEmpty())
+            || workloads.timed().stream().anyMatch(workload -> workload.updates().isPresent()),
+        "--writer needs --workloads tpch");
   }
 
   private Selection workloads(Arguments arguments) {
@@ -246,10 +252,12 @@ public final class CompareCommand implements Callable<Integer> {
     int rows = arguments.between(1, 1_000_000_000, largeTableSize, "--large-table-size");
     int orders = arguments.between(1000, 10_000_000, everydaySize, "--everyday-size");
     int points = arguments.between(1000, 100_000_000, spatialSize, "--spatial-size");
+    int events = arguments.between(1000, 1_000_000_000, eventsSize, "--events-size");
     List<TimedWorkload> timed =
         List.of(
             sysbench.largeTable(rows, arguments),
             tpch.workload(arguments),
+            new EventsWorkload(events),
             new EverydayWorkload(orders),
             new SpatialWorkload(points));
     List<String> names =

@@ -80,6 +80,7 @@ final class HtmlReport {
     element("h2", timing.workload());
     element("p", timing.description() + ". A ratio below 1 means less time than the baseline.");
     table(TextReport.summary(comparison, timing));
+    timing.writers().forEach(writer -> element("p", writer.text()));
     html.append("<div class=\"charts\">");
     timing.steps().forEach(this::chart);
     html.append("</div>\n");

@@ -8,11 +8,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A named server under test. */
-record Target(String name, Endpoint endpoint) {
+/**
+ * A named server under test.
+ *
+ * @param writer changes the server's data while a timed workload runs
+ */
+record Target(String name, Endpoint endpoint, Optional<PacedWriter> writer) {
   /** The variables that show whether a comparison is fair: durability and cache size. */
   private static final Set<String> REPORTED_VARIABLES =
       Set.of(
@@ -36,6 +41,14 @@ record Target(String name, Endpoint endpoint) {
     T apply(Endpoint endpoint) throws SQLException, InterruptedException;
   }
 
+  Target(String name, Endpoint endpoint) {
+    this(name, endpoint, Optional.empty());
+  }
+
+  boolean isDuckDb() {
+    return endpoint.duckDb().isPresent();
+  }
+
   /** Runs an operation, and adds the target's name to any error. */
   <T> T call(Operation<T> operation) throws SQLException, InterruptedException {
     try {
@@ -46,6 +59,9 @@ record Target(String name, Endpoint endpoint) {
   }
 
   ServerStatus status() throws SQLException, InterruptedException {
+    if (isDuckDb()) {
+      return new ServerStatus(Map.of());
+    }
     return call(server -> {
       try (Connection connection = server.connect()) {
         return ServerStatus.read(connection);
@@ -74,6 +90,9 @@ record Target(String name, Endpoint endpoint) {
   /** Creates the target's database if necessary and reads the server's configuration. */
   Comparison.Server open() throws SQLException, InterruptedException {
     return call(server -> {
+      if (isDuckDb()) {
+        return new Comparison.Server(name, server.toString(), server.duckDb().get().settings());
+      }
       server.createDatabase();
       Map<String, String> variables = new TreeMap<>();
       try (Connection connection = server.connect();
@@ -86,5 +105,12 @@ record Target(String name, Endpoint endpoint) {
       variables.keySet().retainAll(REPORTED_VARIABLES);
       return new Comparison.Server(name, server.toString(), variables);
     });
+  }
+
+  /** Closes a database that runs in this process. */
+  void close() throws SQLException {
+    if (isDuckDb()) {
+      endpoint.duckDb().get().close();
+    }
   }
 }

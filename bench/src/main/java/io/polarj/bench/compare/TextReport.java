@@ -16,7 +16,10 @@ final class TextReport {
     if (!comparison.results().isEmpty()) {
       tables.add(table(summary(comparison)));
     }
-    comparison.timings().forEach(timing -> tables.add(table(summary(comparison, timing))));
+    for (Timing timing : comparison.timings()) {
+      tables.add(table(summary(comparison, timing)));
+      timing.writers().forEach(writer -> tables.add(writer.text() + "\n"));
+    }
     if (!comparison.space().isEmpty()) {
       tables.add(table(space(comparison)));
     }

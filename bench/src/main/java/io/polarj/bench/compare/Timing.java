@@ -7,8 +7,22 @@ import java.util.Locale;
  * The times of a timed workload. The component names are the keys of the JSON output.
  *
  * @param steps the steps in order, followed by their total
+ * @param writers one entry for each server whose data was updated during the rounds
  */
-record Timing(String workload, String description, List<Step> steps) {
+record Timing(String workload, String description, List<Step> steps, List<Writer> writers) {
+  /** The updates that were committed during all rounds of one server. */
+  record Writer(String server, int requestedPerSecond, double achievedPerSecond, long updates) {
+    String text() {
+      return String.format(
+          Locale.ROOT,
+          "%s ran during %,d updates: %.1f per second, of %d requested.",
+          server,
+          updates,
+          achievedPerSecond,
+          requestedPerSecond);
+    }
+  }
+
   /** One step, with a series for each server. */
   record Step(String name, List<Series> series) {}
 

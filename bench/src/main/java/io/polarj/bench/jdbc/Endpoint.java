@@ -7,16 +7,19 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import org.mariadb.jdbc.Configuration;
 
 /**
- * A database on a server that speaks the MySQL protocol. Options in the URL, including {@code user}
- * and {@code password}, override the other components.
+ * A database on a server that speaks the MySQL protocol, or in DuckDB. Options in the URL,
+ * including {@code user} and {@code password}, override the other components.
  *
  * @param prepared whether statements are prepared on the server or sent as text
+ * @param duckDb the database, if the URL is DuckDB's
  */
-public record Endpoint(String url, String user, String password, boolean prepared) {
+public record Endpoint(
+    String url, String user, String password, boolean prepared, Optional<DuckDb> duckDb) {
   private static final String SCHEME = "jdbc:mariadb:";
 
   public Endpoint {
@@ -24,8 +27,12 @@ public record Endpoint(String url, String user, String password, boolean prepare
     url = url.replaceFirst("^jdbc:mysql:", SCHEME);
   }
 
+  public Endpoint(String url, String user, String password, boolean prepared) {
+    this(url, user, password, prepared, Optional.empty());
+  }
+
   public Connection connect() throws SQLException {
-    return open(properties());
+    return duckDb.isPresent() ? duckDb.get().connect() : open(properties());
   }
 
   /** Creates the database that the URL names, unless it exists. */
@@ -83,6 +90,6 @@ public record Endpoint(String url, String user, String password, boolean prepare
   /** The URL without its options, which may contain a password. */
   @Override
   public String toString() {
-    return url.replaceFirst("\\?.*", "");
+    return url.replaceFirst("[?;].*", "");
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.bench.jdbc;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A benchmark that runs a fixed sequence of steps on one connection and reports the time of each.
@@ -19,6 +20,12 @@ public interface TimedWorkload {
     T run() throws SQLException;
   }
 
+  /** A source of UPDATE statements. Each changes one stored row, but no step's result. */
+  interface RowUpdates {
+    /** Thread-safe. */
+    String next();
+  }
+
   String name();
 
   /** The data size and the options that affect the results. */
@@ -29,6 +36,15 @@ public interface TimedWorkload {
 
   /** Runs all steps once. A wrong result is an error. */
   void run(Endpoint endpoint, long seed, Stopwatch stopwatch) throws SQLException;
+
+  default boolean runsOnDuckDb() {
+    return false;
+  }
+
+  /** The updates that a concurrent writer runs, if the workload supports one. */
+  default Optional<RowUpdates> updates() {
+    return Optional.empty();
+  }
 
   /** The workload to repeat during the warm-up. */
   default TimedWorkload warmUp() {

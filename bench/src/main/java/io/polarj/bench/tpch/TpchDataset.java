@@ -4,18 +4,20 @@ import static java.util.stream.Collectors.joining;
 
 import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.Endpoint;
-import io.polarj.bench.jdbc.MultiRowInsert;
 import io.polarj.bench.jdbc.ParallelTasks;
+import io.polarj.bench.jdbc.TableDefinition;
+import io.trino.tpch.OrderGenerator;
 import io.trino.tpch.TpchColumn;
-import io.trino.tpch.TpchColumnType;
 import io.trino.tpch.TpchEntity;
 import io.trino.tpch.TpchTable;
 import java.io.PrintStream;
-import java.sql.Connection;
+import java.math.BigDecimal;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.random.RandomGenerator;
+import java.util.stream.StreamSupport;
 
 /** The eight TPC-H tables. The specification fixes their contents, so the seed has no effect. */
 record TpchDataset(double scale) implements Dataset {
@@ -63,23 +65,20 @@ record TpchDataset(double scale) implements Dataset {
 
   private void load(Endpoint endpoint, Table table, PrintStream out) throws SQLException {
     out.println("Loading table '" + table.name() + "'...");
-    try (Connection connection = endpoint.connect();
-        Statement statement = connection.createStatement()) {
-      String columns =
-          table.source.getColumns().stream().map(TpchDataset::definition).collect(joining(", "));
-      statement.execute(
-          "CREATE TABLE %s (%s, PRIMARY KEY (%s))"
-              .formatted(table.name(), columns, table.primaryKey));
-      MultiRowInsert insert = new MultiRowInsert(statement, table.name());
-      for (TpchEntity row : table.source.createGenerator(scale, 1, 1)) {
-        insert.add(literals(table.source, row));
-      }
-      insert.flush();
-      for (String index : table.indexes) {
-        statement.execute("ALTER TABLE %s ADD INDEX (%s)".formatted(table.name(), index));
-      }
-      statement.execute("ANALYZE TABLE " + table.name());
-    }
+    String columns =
+        table.source.getColumns().stream().map(TpchDataset::definition).collect(joining(", "));
+    new TableDefinition(table.name(), columns, table.primaryKey, table.indexes)
+        .load(
+            endpoint,
+            StreamSupport.stream(table.source.createGenerator(scale, 1, 1).spliterator(), false)
+                .map(row -> values(table.source, row))
+                .iterator());
+  }
+
+  /** The specification uses only the first 8 of every 32 order keys. */
+  long randomOrderKey(RandomGenerator random) {
+    long order = 1 + random.nextLong((long) (OrderGenerator.SCALE_BASE * scale));
+    return order / 8 * 32 + order % 8;
   }
 
   private static String definition(TpchColumn<?> column) {
@@ -93,14 +92,18 @@ record TpchDataset(double scale) implements Dataset {
     return column.getColumnName() + " " + type + " NOT NULL";
   }
 
-  private static String literals(TpchTable<?> table, TpchEntity row) {
+  private static List<Object> values(TpchTable<?> table, TpchEntity row) {
     String[] fields = row.toLine().split("\\|", -1);
-    StringJoiner literals = new StringJoiner(",");
+    List<Object> values = new ArrayList<>(fields.length);
     for (int i = 0; i < table.getColumns().size(); i++) {
-      TpchColumnType.Base type = table.getColumns().get(i).getType().getBase();
-      boolean quoted = type == TpchColumnType.Base.VARCHAR || type == TpchColumnType.Base.DATE;
-      literals.add(quoted ? "'" + fields[i].replace("'", "''") + "'" : fields[i]);
+      values.add(
+          switch (table.getColumns().get(i).getType().getBase()) {
+            case IDENTIFIER, INTEGER -> Integer.valueOf(fields[i]);
+            case DOUBLE -> new BigDecimal(fields[i]).setScale(2);
+            case DATE -> LocalDate.parse(fields[i]);
+            case VARCHAR -> fields[i];
+          });
     }
-    return literals.toString();
+    return values;
   }
 }
