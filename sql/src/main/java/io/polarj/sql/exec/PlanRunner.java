@@ -88,7 +88,9 @@ final class PlanRunner {
         }
         Execution execution = new Execution(parameters, session, transaction, tables);
         execution.openPastTables(plan.basis().pastTimes());
-        ValueEstimates estimates = plan.basis().estimates();
+        boolean mayDecline = session.placement().declinesReports() && !plan.writes();
+        ValueEstimates estimates =
+            mayDecline ? plan.basis().estimates().forCost() : plan.basis().estimates();
         if (sizeClasses.isEmpty() && plan.basis().cacheable()) {
           String otherClasses = estimates.otherClasses(execution);
           if (otherClasses != null) {
@@ -99,6 +101,9 @@ final class PlanRunner {
           // The classes name only the assumptions of the first plan, and this one can have others.
           attempt++;
           continue;
+        }
+        if (mayDecline) {
+          session.placement().admit(plan.basis().cost());
         }
         if (plan.modifiesWithoutKey() && session.variable(Variables.SQL_SAFE_UPDATES)) {
           throw SqlError.UPDATE_WITHOUT_KEY_IN_WHERE.with();

@@ -12,7 +12,6 @@ import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
-import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.plan.estimate.SubQueryPlanner;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.Correlation;
@@ -101,14 +100,14 @@ final class MembershipPlanner {
   /** One of the options may be null. */
   private Expr choose(Option perRow, Option once) {
     if (once == null || (perRow != null && mustProbe())) {
-      context.explain(subQuery, new SubQueryPlan(perRow.planned.node(), null));
+      context.explain(subQuery, perRow.planned, null);
       return perRow.expr;
     }
     if (perRow == null || !mayProbe() || !perRow.narrowerThan(once)) {
-      context.explain(subQuery, new SubQueryPlan(null, once.planned.node()));
+      context.explain(subQuery, null, once.planned);
       return once.expr;
     }
-    context.explain(subQuery, new SubQueryPlan(perRow.planned.node(), once.planned.node()));
+    context.explain(subQuery, perRow.planned, once.planned);
     return new AdaptiveSubQuery(
         perRow.expr, once.expr, context.newSlot(), once.planned.cost() * PROBE_BUDGET);
   }

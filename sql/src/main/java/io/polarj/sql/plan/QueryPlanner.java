@@ -61,9 +61,11 @@ public final class QueryPlanner extends LevelPlanner {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
     RequiredFields needs =
         rawAllowed ? new RequiredFields(ImmutableBitSet.of(), all) : RequiredFields.evaluated(all);
-    return new QueryPlanner(context, Set.of(), false)
-        .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs))
-        .node();
+    Planned planned =
+        new QueryPlanner(context, Set.of(), false)
+            .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs));
+    context.recordCost(context.queryCost().of(planned, context.subQueryPlans()));
+    return planned.node();
   }
 
   /** Plans the source of an UPDATE or DELETE: all columns, followed by the stored row. */

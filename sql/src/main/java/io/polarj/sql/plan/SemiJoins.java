@@ -135,7 +135,7 @@ final class SemiJoins {
     if (!candidate.forced() && joined.cost() >= filtered.cost() * share) {
       return null;
     }
-    planner.context().explain(candidate.condition(), null);
+    planner.context().joined(candidate.condition());
     return joined;
   }
 

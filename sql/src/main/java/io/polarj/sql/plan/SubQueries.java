@@ -14,7 +14,6 @@ import io.polarj.sql.operator.subquery.SubQueryRows;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
-import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.plan.estimate.SubQueryPlanner;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -103,11 +102,8 @@ public final class SubQueries implements SubQueryPlanner {
   /** Plans a subquery that has only one strategy. */
   private Planned explained(RexSubQuery subQuery, double rowsRead) {
     Planned planned = plan(subQuery.rel, rowsRead);
-    context.explain(
-        subQuery,
-        References.freeVariables(subQuery.rel).isEmpty()
-            ? new SubQueryPlan(null, planned.node())
-            : new SubQueryPlan(planned.node(), null));
+    boolean once = References.freeVariables(subQuery.rel).isEmpty();
+    context.explain(subQuery, once ? null : planned, once ? planned : null);
     return planned;
   }
 

@@ -16,7 +16,9 @@ public final class Redirect extends RuntimeException {
     /** This node cannot run the statement at the moment. */
     UNAVAILABLE,
     /** The statement has not started, and the proxy must route it afresh. */
-    REROUTE
+    REROUTE,
+    /** The query has not started, and is expensive enough for a report replica. */
+    REPORT
   }
 
   private final Reason reason;

@@ -34,6 +34,9 @@ public final class SessionPlacement {
   /** A replica that needs longer to catch up returns the read to the proxy. */
   private static final Duration CATCH_UP_LIMIT = Duration.ofMillis(500);
 
+  /** The estimated cost, in rows of a table scan, from which a query is a report. */
+  private static final double REPORT_COST = 100_000;
+
   public enum Mode {
     DIRECT,
     /** The session's authoritative instance, on the primary. */
@@ -45,6 +48,7 @@ public final class SessionPlacement {
   private final Session session;
   private Mode mode = Mode.DIRECT;
   private boolean startedInTransaction;
+  private boolean declinesReports;
   private LogPosition observed = LogPosition.NONE;
 
   SessionPlacement(Session session) {
@@ -91,6 +95,25 @@ public final class SessionPlacement {
   public void requirePrimary() {
     if (offloaded()) {
       throw new Redirect(Redirect.Reason.NEEDS_PRIMARY);
+    }
+    declinesReports = false; // A report replica would send the statement back.
+  }
+
+  /** Sets whether the next query returns to the proxy if it is a report. */
+  public void declineReports(boolean value) {
+    declinesReports = value;
+  }
+
+  /** Whether the plan that is about to run must pass {@link #admit}. */
+  public boolean declinesReports() {
+    return declinesReports && !startedInTransaction && !session.inStoredProgram();
+  }
+
+  /** Redirects a report. A query that is admitted stays here, with everything that it runs. */
+  public void admit(double cost) {
+    declinesReports = false;
+    if (cost >= REPORT_COST) {
+      throw new Redirect(Redirect.Reason.REPORT);
     }
   }
 

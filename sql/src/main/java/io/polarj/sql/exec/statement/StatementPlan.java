@@ -17,7 +17,8 @@ import java.util.Set;
 public interface StatementPlan extends Explainable {
   /**
    * The properties common to all plans. An execution opens {@code tables} in this order, and reads
-   * the first ones at {@code pastTimes}.
+   * the first ones at {@code pastTimes}. {@code cost} estimates the work of its queries, in rows of
+   * a table scan.
    */
   record Basis(
       CatalogUsed catalog,
@@ -29,6 +30,7 @@ public interface StatementPlan extends Explainable {
       HintEffects hints,
       Footprint footprint,
       List<SubQueryPlan> subQueries,
+      double cost,
       boolean locksReads,
       List<Expr> narrowedConstants,
       boolean cacheable) {

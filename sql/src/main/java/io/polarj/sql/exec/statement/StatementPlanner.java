@@ -130,6 +130,7 @@ public final class StatementPlanner {
         origin.hints(),
         origin.footprint(),
         context.subQueryPlans(),
+        context.cost(),
         context.locking().locksReads(),
         bound.narrowedConstants().stream().map(node -> expression(node, context)).toList(),
         bound.cacheable() && context.reusable());

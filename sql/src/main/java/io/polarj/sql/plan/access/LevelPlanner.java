@@ -143,11 +143,18 @@ public abstract class LevelPlanner {
     AccessPath path =
         paths.best(conditions, ImmutableBitSet.of(), needed, request.order(), request.rowsRead());
     boolean tableScan = path.scansTable(needed, !request.order().isEmpty());
-    return new Planned(
-        new ScanNode(access(table.def(), paths, path, offset, width, request.needs(), tableScan)),
-        path.rows(),
-        path.cost(),
-        path.ordered());
+    Planned planned =
+        new Planned(
+            new ScanNode(
+                access(table.def(), paths, path, offset, width, request.needs(), tableScan)),
+            path.rows(),
+            path.cost(),
+            path.ordered());
+    return request.rowsRead() >= path.rows()
+        ? planned
+        : context
+            .queryCost()
+            .stopsEarly(planned, AccessPaths.total(path, request.order(), request.rowsRead()));
   }
 
   public ImmutableBitSet neededColumns(

@@ -33,6 +33,9 @@ import org.apache.calcite.rex.RexSubQuery;
  * the source of table statistics. Single-use.
  */
 public final class PlanContext {
+  /** No range of a smaller table makes a statement a report. */
+  private static final double LARGE_TABLE_ROWS = 10_000;
+
   private record ColumnOf(long table, int column) {}
 
   private record Narrowing(RelNode subQuery, List<RexNode> conditions) {}
@@ -49,6 +52,8 @@ public final class PlanContext {
   private final Engine engine;
   private final SubQueryPlanner.Factory subQueries;
   private final ValueEstimates.Recorder values;
+  private final QueryCost queryCost = new QueryCost();
+  private double cost;
   private boolean prefersIndexes;
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
@@ -152,7 +157,24 @@ public final class PlanContext {
   }
 
   public ValueEstimates valueEstimates() {
-    return values.finish();
+    return values.finish(
+        estimates.values().stream().anyMatch(table -> table.rows() >= LARGE_TABLE_ROWS));
+  }
+
+  public QueryCost queryCost() {
+    return queryCost;
+  }
+
+  /**
+   * Records an estimate of the statement's work, in rows of a table scan. The highest one decides
+   * whether the statement is a report.
+   */
+  public void recordCost(double estimate) {
+    cost = Math.max(cost, estimate);
+  }
+
+  public double cost() {
+    return cost;
   }
 
   public StatisticsUsed statisticsUsed() {
@@ -211,9 +233,20 @@ public final class PlanContext {
         new Narrowing(subQuery, conditions), _ -> create.get());
   }
 
-  /** Records the latest plan of a subquery. It is null if the subquery has become a join. */
-  public void explain(RexSubQuery subQuery, SubQueryPlan plan) {
-    subQueryPlans.compute(subQuery.rel, (_, _) -> plan);
+  /** Records the latest plans of a subquery. One may be null; see {@link SubQueryPlan}. */
+  public void explain(RexSubQuery subQuery, Planned perRow, Planned materialized) {
+    subQueryPlans.put(
+        subQuery.rel,
+        new SubQueryPlan(
+            perRow == null ? null : perRow.node(),
+            materialized == null ? null : materialized.node(),
+            perRow == null ? Double.POSITIVE_INFINITY : queryCost.of(perRow),
+            materialized == null ? Double.POSITIVE_INFINITY : queryCost.of(materialized)));
+  }
+
+  /** Forgets the plans of a subquery that has become a join. */
+  public void joined(RexSubQuery subQuery) {
+    subQueryPlans.remove(subQuery.rel);
   }
 
   public List<SubQueryPlan> subQueryPlans() {

@@ -43,13 +43,25 @@ public final class ValueEstimates {
   private final List<Probe> probes;
   private final List<Assumption> assumptions;
   private final String planned;
+  private final ValueEstimates forCost;
 
-  private ValueEstimates(List<Probe> probes, String sizeClasses, List<Assumption> assumptions) {
+  /** {@code forCost} is null if no further estimates affect the cost. */
+  private ValueEstimates(
+      List<Probe> probes,
+      String sizeClasses,
+      List<Assumption> assumptions,
+      ValueEstimates forCost) {
+    this.forCost = forCost;
     this.probes = probes;
     this.assumptions = assumptions;
     StringBuilder classes = new StringBuilder(sizeClasses);
     assumptions.forEach(assumption -> classes.append(assumption.answer));
     this.planned = classes.toString();
+  }
+
+  /** Adds the estimates that could not have changed the plan, but could have made it expensive. */
+  public ValueEstimates forCost() {
+    return forCost == null ? this : forCost;
   }
 
   /** Returns null if the plan suits the execution's values, and otherwise their classes. */
@@ -184,11 +196,13 @@ public final class ValueEstimates {
       hasChoice = true;
     }
 
-    ValueEstimates finish() {
+    ValueEstimates finish(boolean readsLargeTable) {
       List<Assumption> assumed = List.copyOf(assumptions.values());
+      ValueEstimates all =
+          new ValueEstimates(List.copyOf(probes), planned.toString(), assumed, null);
       return hasChoice
-          ? new ValueEstimates(List.copyOf(probes), planned.toString(), assumed)
-          : new ValueEstimates(List.of(), "", assumed);
+          ? all
+          : new ValueEstimates(List.of(), "", assumed, readsLargeTable ? all : null);
     }
   }
 }

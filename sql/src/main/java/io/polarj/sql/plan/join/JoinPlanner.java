@@ -88,7 +88,8 @@ public final class JoinPlanner {
             complete.rows(),
             complete.cost(),
             streams && !request.order().isEmpty());
-    return planner.filtered(planned, graph.afterJoin());
+    Planned filtered = planner.filtered(planned, graph.afterJoin());
+    return streams ? planner.context().queryCost().stopsEarly(filtered, early.cost()) : filtered;
   }
 
   private double sortCost(double rows, double rowsRead) {

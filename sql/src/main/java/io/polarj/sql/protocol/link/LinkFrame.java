@@ -33,7 +33,9 @@ public sealed interface LinkFrame {
     /** Only the first statements of the command have run. */
     REROUTE,
     /** The node runs no more commands, including one that is on its way. */
-    LEAVING
+    LEAVING,
+    /** The command had no effect. It is a report, which the proxy asked the node to decline. */
+    REPORT
   }
 
   /**

@@ -281,6 +281,7 @@ final class LinkConnection implements ServedConnection {
       case NEEDS_PRIMARY -> Outcome.NEEDS_PRIMARY;
       case UNAVAILABLE -> Outcome.UNAVAILABLE;
       case REROUTE -> Outcome.REROUTE;
+      case REPORT -> Outcome.REPORT;
     };
   }
 
