@@ -90,8 +90,8 @@ public final class BufferPool implements AutoCloseable {
 
   /**
    * On a primary, {@code recoveryLsn} is the start of the pending redo, and recovered pages become
-   * dirty as of that LSN. It is 0 on a replica, whose pages stay clean and whose pending redo is
-   * kept after a load.
+   * dirty. It is 0 on a replica, whose pages stay clean and whose pending redo is kept after a
+   * load.
    */
   public BufferPool(
       int frameCount,
@@ -102,7 +102,7 @@ public final class BufferPool implements AutoCloseable {
     this.tablespaces = source.tablespaces();
     this.versions = versions;
     this.pending = pending;
-    this.loader = new PageLoader(source, versions, pending, flushList, recoveryLsn);
+    this.loader = new PageLoader(source, versions, pending, flushList, recoveryLsn != 0);
     this.table = new PageTable(frameCount);
     this.lru = new Lru(frameCount);
     this.frames = new Frame[frameCount];
@@ -534,7 +534,7 @@ public final class BufferPool implements AutoCloseable {
    */
   public void dropSpace(int spaceId, boolean unlink) {
     Tablespace space = tablespaces.forget(spaceId);
-    pending.dropSpace(spaceId);
+    loader.spaceDropped(spaceId);
     long pages = table.forgetSpace(spaceId);
     if (pages < frames.length) {
       for (int pageNo = 0; pageNo < pages; pageNo++) {

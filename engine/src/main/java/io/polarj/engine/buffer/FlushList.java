@@ -2,6 +2,8 @@ package io.polarj.engine.buffer;
 
 import io.polarj.platform.Invariant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The dirty pages, ordered by oldest modification: the LSN from which redo is needed to recover the
@@ -12,6 +14,9 @@ final class FlushList {
   // A circular list. The sentinel's successor is the oldest page.
   private final Frame sentinel = new Frame(java.lang.foreign.MemorySegment.NULL);
   private int count;
+
+  /** The last page of each LSN that recovery has used, so that it never searches the list. */
+  private final TreeMap<Long, Frame> lastRecovered = new TreeMap<>();
 
   FlushList() {
     sentinel.flushNext = sentinel;
@@ -37,14 +42,22 @@ final class FlushList {
     }
   }
 
+  /** Adds a page that has just been loaded with changes that precede this primary's redo. */
+  synchronized void recovered(Frame frame, long lsn) {
+    Map.Entry<Long, Frame> before = lastRecovered.floorEntry(lsn);
+    link(frame, lsn, before == null ? sentinel : before.getValue());
+    lastRecovered.put(lsn, frame);
+  }
+
   private void insert(Frame frame, long lsn) {
     Frame after = sentinel.flushPrevious;
-    if (count > 0 && lsn <= sentinel.flushNext.oldestLsn) {
-      after = sentinel; // Recovery adds many pages with the same old LSN.
-    }
     while (after != sentinel && after.oldestLsn > lsn) {
       after = after.flushPrevious;
     }
+    link(frame, lsn, after);
+  }
+
+  private void link(Frame frame, long lsn, Frame after) {
     frame.oldestLsn = lsn;
     frame.flushPrevious = after;
     frame.flushNext = after.flushNext;
@@ -54,6 +67,11 @@ final class FlushList {
   }
 
   private void unlink(Frame frame) {
+    if (!lastRecovered.isEmpty()
+        && lastRecovered.remove(frame.oldestLsn, frame)
+        && frame.flushPrevious.oldestLsn == frame.oldestLsn) {
+      lastRecovered.put(frame.oldestLsn, frame.flushPrevious);
+    }
     frame.flushPrevious.flushNext = frame.flushNext;
     frame.flushNext.flushPrevious = frame.flushPrevious;
     frame.flushNext = null;

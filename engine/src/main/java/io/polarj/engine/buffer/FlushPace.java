@@ -58,6 +58,14 @@ final class FlushPace {
     due = Math.max(0, due - pages);
   }
 
+  /**
+   * How long recovery may pause before it loads pages of this age, if so much redo has been written
+   * since its last pause. Sessions get the processors until those pages become due.
+   */
+  long recoveryPauseNanos(long age, long newRedoBytes) {
+    return newRedoBytes >= QUIET_REDO_BYTES && age < targetAge ? PERIOD_NANOS : 0;
+  }
+
   /** Pages dirtied below this LSN are written at full speed, before writers are throttled. */
   long overdueBelow(long newestLsn) {
     return newestLsn - targetAge - targetAge / 4;

@@ -67,6 +67,12 @@ public final class Flusher implements AutoCloseable {
     return TICK_NANOS;
   }
 
+  /** How long recovery may pause before the LSN, if it last paused at that end of the log. */
+  public long recoveryPauseNanos(long lsn, long pausedAtLsn) {
+    long newest = log.newestLsn();
+    return pace.recoveryPauseNanos(newest - lsn, newest - pausedAtLsn);
+  }
+
   /** Begins flushing now instead of at the next tick. */
   public void hurry() {
     thread.wake();

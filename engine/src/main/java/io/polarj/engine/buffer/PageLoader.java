@@ -33,7 +33,7 @@ final class PageLoader {
   private final PageVersions versions;
   private final PendingRedo pending;
   private final FlushList flushList;
-  private final long recoveryLsn;
+  private final boolean recovers;
   final LongAdder reads = new LongAdder();
   final LongAdder copies = new LongAdder();
   volatile LongConsumer readListener = _ -> {};
@@ -44,12 +44,12 @@ final class PageLoader {
       PageVersions versions,
       PendingRedo pending,
       FlushList flushList,
-      long recoveryLsn) {
+      boolean recovers) {
     this.pages = pages;
     this.versions = versions;
     this.pending = pending;
     this.flushList = flushList;
-    this.recoveryLsn = recoveryLsn;
+    this.recovers = recovers;
   }
 
   /**
@@ -59,13 +59,12 @@ final class PageLoader {
   Load begin(Frame frame, long pageId) {
     boolean inheritable = inherited.take(pageId);
     PendingRedo.Changes changes = pending.of(pageId);
-    if (changes != null && changes.initializes()) {
-      frame.memory.fill((byte) 0);
-      return new Load(frame, pageId, Source.REDO, changes);
-    }
     if (inheritable && inherited.copy(pageId, frame.memory)) {
       copies.increment();
       return new Load(frame, pageId, Source.INHERITED, changes);
+    }
+    if (changes != null && changes.initialize(frame.memory)) {
+      return new Load(frame, pageId, Source.REDO, changes);
     }
     return new Load(frame, pageId, Source.STORAGE, changes);
   }
@@ -93,15 +92,25 @@ final class PageLoader {
   }
 
   private void applyPending(Load load) {
-    long baseLsn = PageBytes.lsn(load.frame.memory);
+    // An inherited page may already contain changes that storage lacks.
+    long storedLsn = load.source == Source.STORAGE ? PageBytes.lsn(load.frame.memory) : 0;
     load.changes.applyTo(load.frame.memory);
-    boolean applied = PageBytes.lsn(load.frame.memory) != baseLsn;
-    if (recoveryLsn != 0) {
-      // An inherited page may already contain changes that storage lacks.
-      if (applied || load.source == Source.INHERITED) {
-        flushList.dirtied(load.frame, recoveryLsn);
+    if (recovers) {
+      long dirtyLsn = load.changes.firstAbove(storedLsn);
+      if (dirtyLsn != 0) {
+        flushList.recovered(load.frame, dirtyLsn);
       }
       pending.remove(load.pageId);
+    }
+  }
+
+  /**
+   * A replica keeps the changes, because it can drop a tablespace before the primary removes the
+   * file, and a promotion must recover every file that exists.
+   */
+  void spaceDropped(int spaceId) {
+    if (recovers) {
+      pending.dropSpace(spaceId);
     }
   }
 
@@ -112,7 +121,7 @@ final class PageLoader {
 
   private void readVerified(Frame frame, long pageId) {
     Tablespace space = pages.tablespaces().of(PageId.space(pageId));
-    int attempts = recoveryLsn != 0 ? 1 : REPLICA_READ_ATTEMPTS;
+    int attempts = recovers ? 1 : REPLICA_READ_ATTEMPTS;
     for (int attempt = 1; ; attempt++) {
       String defect;
       try {

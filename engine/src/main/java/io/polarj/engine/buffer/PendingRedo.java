@@ -1,16 +1,16 @@
 package io.polarj.engine.buffer;
 
-import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.spill.SpillSpace;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -24,29 +24,50 @@ public final class PendingRedo implements AutoCloseable {
   /** A segment that a reader has pinned, and a link or offset in it as of that moment. */
   private record Pin(RedoSegment segment, int mark) {}
 
+  /** A segment's range of the log, and those of its pages that are still pending, in file order. */
+  public record Step(long startLsn, long endLsn, long[] pageIds) {}
+
   /** The changes of one page. They survive {@link #dropBelow} until this object is closed. */
   static final class Changes implements AutoCloseable {
     private final long pageId;
     private final List<Pin> chains;
+    private final long floorLsn;
     private long initLsn;
 
-    private Changes(long pageId, List<Pin> chains) {
+    private Changes(long pageId, List<Pin> chains, long floorLsn) {
       this.pageId = pageId;
       this.chains = chains;
-      for (int i = chains.size() - 1; i >= 0 && initLsn == 0; i--) {
-        initLsn = chains.get(i).segment.initLsn(pageId, chains.get(i).mark);
-      }
+      this.floorLsn = floorLsn;
     }
 
-    /** Whether the changes build the page from scratch, so that it need not be read. */
-    boolean initializes() {
+    /**
+     * Zeroes the page if the changes build it from scratch, so that it need not be read. That takes
+     * a walk over all of its changes.
+     */
+    boolean initialize(MemorySegment page) {
+      for (int i = chains.size() - 1; i >= 0 && initLsn == 0; i--) {
+        initLsn = chains.get(i).segment.initLsn(pageId, chains.get(i).mark, floorLsn);
+      }
+      if (initLsn != 0) {
+        page.fill((byte) 0);
+      }
       return initLsn != 0;
     }
 
-    /** Applies the changes above the page's LSN. If they initialize it, the page must be zeros. */
+    /** The start of a group at or before the first change above the LSN, or 0 if there is none. */
+    long firstAbove(long lsn) {
+      for (Pin chain : chains) {
+        if (chain.segment.changes(pageId, chain.mark, Math.max(lsn, floorLsn))) {
+          return Math.max(chain.segment.startLsn(), floorLsn);
+        }
+      }
+      return 0;
+    }
+
+    /** Applies the changes above the page's LSN. */
     void applyTo(MemorySegment page) {
       for (Pin chain : chains) {
-        chain.segment.apply(pageId, chain.mark, initLsn - 1, page);
+        chain.segment.apply(pageId, chain.mark, Math.max(initLsn - 1, floorLsn), page);
       }
     }
 
@@ -59,8 +80,11 @@ public final class PendingRedo implements AutoCloseable {
   private final SegmentMemory memory;
   private final Deque<RedoSegment> segments = new ArrayDeque<>();
 
-  /** Recovery removes each page once it is loaded. A replica keeps a superset. */
+  /** A superset of the pages with changes. Recovery removes each page once it is loaded. */
   private final PageSet pages = new PageSet();
+
+  /** An adopted segment can begin with redo that storage has. That part ends here. */
+  private long floorLsn;
 
   private volatile boolean empty = true;
 
@@ -70,9 +94,7 @@ public final class PendingRedo implements AutoCloseable {
 
   /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
   public synchronized void add(RedoGroup group) {
-    if (segments.isEmpty()
-        || segments.getLast().owner != memory
-        || !segments.getLast().accepts(group)) {
+    if (segments.isEmpty() || !segments.getLast().accepts(group)) {
       segments.add(new RedoSegment(memory, group.startLsn()));
     }
     RedoSegment segment = segments.getLast();
@@ -100,16 +122,14 @@ public final class PendingRedo implements AutoCloseable {
     }
   }
 
+  /** Whether the page has changes. */
   public boolean contains(long pageId) {
-    if (empty) {
-      return false;
-    }
-    synchronized (this) {
-      return pages.contains(pageId);
+    try (Changes changes = of(pageId)) {
+      return changes != null && changes.firstAbove(0) != 0;
     }
   }
 
-  /** The page's changes, which the caller must close, or null. */
+  /** The page's changes, which the caller must close. Null only if there are none. */
   Changes of(long pageId) {
     if (empty) {
       return null;
@@ -125,8 +145,8 @@ public final class PendingRedo implements AutoCloseable {
           chains.add(pin(segment, link));
         }
       }
+      return new Changes(pageId, chains, floorLsn);
     }
-    return new Changes(pageId, chains);
   }
 
   /** Passes the groups from the LSN on to the action, in order. */
@@ -140,42 +160,52 @@ public final class PendingRedo implements AutoCloseable {
   }
 
   /**
-   * Continues this redo, from a group's LSN on, with the completed segments of a replica's. They
-   * are shared and not copied, and stay valid when the replica closes. Returns the LSN reached.
-   *
-   * @param logicalGroups receives the groups that have logical records, in order
-   * @param newPages receives each page that becomes pending, and an LSN at or before its change
+   * Begins this redo with a replica's, from a group's LSN on, and returns the LSN reached. No group
+   * is read or copied. The segments stay valid when the replica closes.
    */
-  public synchronized long share(
-      PendingRedo replica,
-      long fromLsn,
-      Consumer<RedoGroup> logicalGroups,
-      BiConsumer<Long, Long> newPages) {
-    List<Pin> pinned = replica.pinAll();
+  public synchronized long adopt(PendingRedo replica, long fromLsn) {
     long reached = fromLsn;
-    try {
-      for (int i = 0; i < pinned.size() - 1; i++) {
-        RedoSegment segment = pinned.get(i).segment;
-        long lsn = reached;
-        if (segment.startLsn() <= lsn && lsn < segment.endLsn()) {
+    synchronized (replica) {
+      for (RedoSegment segment : replica.segments) {
+        if (segment.startLsn() <= reached && reached < segment.endLsn()) {
+          segment.seal();
           segment.retain();
           segments.add(segment);
-          segment.outline(
-              lsn,
-              pageId -> {
-                if (pages.add(pageId)) {
-                  newPages.accept(pageId, lsn);
-                }
-              },
-              logicalGroups);
           reached = segment.endLsn();
         }
       }
-    } finally {
-      unpin(pinned);
+      if (!segments.isEmpty()) {
+        pages.addAll(replica.pages);
+      }
     }
+    floorLsn = fromLsn;
     empty = pages.size() == 0;
     return reached;
+  }
+
+  /** The first segment that ends above the LSN. Call it once the log has been scanned. */
+  public Optional<Step> stepAfter(long lsn) {
+    RedoSegment segment;
+    long floor;
+    synchronized (this) {
+      segment = segments.stream().filter(next -> next.endLsn() > lsn).findFirst().orElse(null);
+      if (segment == null || empty) {
+        return Optional.empty();
+      }
+      segment.seal();
+      segment.retain();
+      floor = floorLsn;
+    }
+    try {
+      long[] pending = Arrays.stream(segment.pageIds(floor)).filter(this::isListed).toArray();
+      return Optional.of(new Step(Math.max(segment.startLsn(), floor), segment.endLsn(), pending));
+    } finally {
+      segment.release();
+    }
+  }
+
+  private synchronized boolean isListed(long pageId) {
+    return pages.contains(pageId);
   }
 
   private synchronized List<Pin> pinAll() {
@@ -219,13 +249,19 @@ public final class PendingRedo implements AutoCloseable {
     return empty;
   }
 
-  public synchronized long pageCount() {
-    return pages.size();
+  /** The LSN from which pages may have changes, or {@code Long.MAX_VALUE} if none has. */
+  public synchronized long oldestLsn() {
+    return empty ? Long.MAX_VALUE : Math.max(startLsn(), floorLsn);
   }
 
-  /** The lowest page id from {@code from} on that has changes, or {@link PageId#NONE}. */
-  public synchronized long nextPage(long from) {
-    return pages.next(from);
+  /** The start of the oldest segment, or {@code Long.MAX_VALUE} if there is none. */
+  public synchronized long startLsn() {
+    return segments.isEmpty() ? Long.MAX_VALUE : segments.getFirst().startLsn();
+  }
+
+  /** An upper bound on the number of pages with changes. */
+  public synchronized long pageCount() {
+    return pages.size();
   }
 
   /** The values for SHOW STATUS. */

@@ -12,7 +12,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Consecutive redo groups in one block of memory, with a hash index from page id to changes.
@@ -42,12 +42,13 @@ final class RedoSegment {
 
   private static final int SECTION_PAGE_ID = -8;
 
-  final SegmentMemory owner;
+  private final SegmentMemory owner;
   private final SegmentMemory.Block block;
   private final MemorySegment memory;
   private final long startPosition;
   private int groupsEnd;
   private int linksStart = BUCKETS;
+  private boolean sealed;
 
   /** Each list of segments holds one reference, and each reader another. */
   private final AtomicInteger references = new AtomicInteger(1);
@@ -90,7 +91,14 @@ final class RedoSegment {
   boolean accepts(RedoGroup group) {
     int length = group.bytes().length;
     int maxLinks = length / (RedoFormat.SECTION_HEADER + Long.BYTES);
-    return group.startLsn() == endLsn() && groupsEnd + length + maxLinks * LINK_BYTES <= linksStart;
+    return !sealed
+        && group.startLsn() == endLsn()
+        && groupsEnd + length + maxLinks * LINK_BYTES <= linksStart;
+  }
+
+  /** Ends all changes of the segment, so that it can be read under another monitor too. */
+  void seal() {
+    sealed = true;
   }
 
   /** Returns the offset of the group, whose page sections the caller must {@link #link}. */
@@ -118,9 +126,19 @@ final class RedoSegment {
     return BUCKETS + Integer.BYTES * (int) ((pageId * 0x9E3779B97F4A7C15L) >>> (64 - BUCKET_BITS));
   }
 
-  /** The end LSN of the newest change in the chain that initializes the page, or 0. */
-  long initLsn(long pageId, int newestLink) {
-    for (int link = newestLink; link != 0; link = memory.get(INT, link)) {
+  /** Whether the chain has a change of the page that ends above the floor. */
+  boolean changes(long pageId, int newestLink, long floorLsn) {
+    for (int link = newestLink; isAbove(link, floorLsn); link = memory.get(INT, link)) {
+      if (isOf(pageId, link)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The end LSN of the chain's newest change above the floor that initializes the page, or 0. */
+  long initLsn(long pageId, int newestLink, long floorLsn) {
+    for (int link = newestLink; isAbove(link, floorLsn); link = memory.get(INT, link)) {
       int operations = operations(link);
       if (isOf(pageId, link) && length(link) > 0 && memory.get(BYTE, operations) == PageOps.INIT) {
         return endLsn(link);
@@ -135,7 +153,7 @@ final class RedoSegment {
     int[] links = new int[16];
     int count = 0;
     int longest = 0;
-    for (int link = newestLink; link != 0 && endLsn(link) > above; link = memory.get(INT, link)) {
+    for (int link = newestLink; isAbove(link, above); link = memory.get(INT, link)) {
       if (isOf(pageId, link)) {
         links = count < links.length ? links : Arrays.copyOf(links, 2 * count);
         links[count++] = link;
@@ -150,8 +168,28 @@ final class RedoSegment {
     }
   }
 
+  /** The pages with a change above the floor, in ascending order. The segment must be sealed. */
+  long[] pageIds(long floorLsn) {
+    return IntStream.iterate(
+            linksStart,
+            link -> link < BUCKETS && isAbove(link, floorLsn),
+            link -> link + LINK_BYTES)
+        .mapToLong(this::pageId)
+        .sorted()
+        .distinct()
+        .toArray();
+  }
+
+  private boolean isAbove(int link, long floorLsn) {
+    return link != 0 && endLsn(link) > floorLsn;
+  }
+
   private boolean isOf(long pageId, int link) {
-    return memory.get(LONG, operations(link) + SECTION_PAGE_ID) == pageId;
+    return pageId(link) == pageId;
+  }
+
+  private long pageId(int link) {
+    return memory.get(LONG, operations(link) + SECTION_PAGE_ID);
   }
 
   private int operations(int link) {
@@ -174,29 +212,6 @@ final class RedoSegment {
         action.accept(copy(at, length));
       }
       at += length;
-    }
-  }
-
-  /**
-   * Reports the changed pages from a group's LSN on, and copies only the groups with logical
-   * records.
-   */
-  void outline(long fromLsn, LongConsumer pages, Consumer<RedoGroup> logicalGroups) {
-    for (int group = (int) (RedoFormat.position(fromLsn) - startPosition); group < groupsEnd; ) {
-      int end = group + memory.get(INT, group);
-      boolean logical = false;
-      for (int at = group + RedoFormat.GROUP_HEADER; at + RedoFormat.SECTION_HEADER <= end; ) {
-        int kind = memory.get(INT, at);
-        if (kind == RedoFormat.PAGE_SECTION) {
-          pages.accept(memory.get(LONG, at + RedoFormat.SECTION_HEADER));
-        }
-        logical |= kind == RedoFormat.LOGICAL_SECTION;
-        at += RedoFormat.SECTION_HEADER + memory.get(INT, at + Integer.BYTES);
-      }
-      if (logical) {
-        logicalGroups.accept(copy(group, end - group));
-      }
-      group = end;
     }
   }
 

@@ -5,6 +5,7 @@ import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lsm.cold.ColdUse;
+import io.polarj.engine.recovery.ScanCost;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.platform.progress.Progress;
@@ -61,6 +62,11 @@ public final class EngineDiagnostics {
         counters,
         kernel.writeFailure(),
         errors);
+  }
+
+  /** The work of the log scan with which this engine was opened. */
+  public ScanCost scanCost() {
+    return components.kernel.scanCost();
   }
 
   /** Waits until the transactions that a crash left unfinished have been rolled back. */

@@ -25,6 +25,7 @@ import io.polarj.engine.recovery.Checkpointer;
 import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.recovery.RedoScan;
+import io.polarj.engine.recovery.ScanCost;
 import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.redo.LogWriter;
@@ -71,6 +72,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
   private final AtomicReference<FormatLevel> formatLevel = new AtomicReference<>();
+  private final ScanCost scanCost;
   private final PageRecovery recovery;
   private final SpaceMaintenance spaceMaintenance;
   private final RedoLog redo;
@@ -132,7 +134,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       if (warm.pages().appliedLsn() < checkpoint.lsn()) {
         warm.pages().close(); // Recovery lacks the redo that these pages are missing.
       }
-      kernel = new Kernel(storage, settings, environment, pages, pending, begun, tail);
+      kernel = new Kernel(storage, settings, environment, pages, pending, begun, tail, scan.cost());
       kernel.pool.inherit(warm.pages());
       return kernel;
     } catch (IOException e) {
@@ -155,7 +157,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
       PageSource pages,
       PendingRedo pending,
       Checkpoint checkpoint,
-      LogStore.Tail tail) {
+      LogStore.Tail tail,
+      ScanCost scanCost) {
+    this.scanCost = scanCost;
     this.reserve = new SpaceReserve(storage.volume());
     this.pages = pages;
     this.tablespaces = pages.tablespaces();
@@ -201,7 +205,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     throttle =
         new WriteThrottle(
             log, appender, pool, flusher, checkpointer, settings.maxCheckpointAgeBytes());
-    recovery = new PageRecovery(pool, pending, log.threads(), redo::closing);
+    recovery = new PageRecovery(pool, pending, flusher, log, recoveredLsn, redo::closing);
     spaces = new Spaces(tablespaces, allocator, pool, log, throttle, this::innerMtr);
     spaceMaintenance =
         new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer, log.threads());
@@ -313,7 +317,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     return throttle.largeStep(redoBytes, step);
   }
 
-  /** The number of pages that still have pending redo. */
+  public ScanCost scanCost() {
+    return scanCost;
+  }
+
+  /** An upper bound on the number of pages that still have pending redo. */
   public long pagesToRecover() {
     return pending.pageCount();
   }

@@ -1,22 +1,26 @@
 package io.polarj.engine.kernel;
 
 import io.polarj.engine.background.BackgroundThread;
-import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.Flusher;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.page.PageId;
-import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.redo.LogWriter;
 import io.polarj.platform.progress.Progress;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The background part of recovery: loads every page that still has pending redo, in file order. The
- * checkpoint waits for all of them, so a page that cannot be read is retried.
+ * The background part of recovery: loads every page that still has pending redo, one segment of the
+ * log at a time. It then drops the segment, which lets the checkpoint pass it. While sessions
+ * write, it pauses between segments whose pages are not yet due for flushing.
+ *
+ * <p>A page that cannot be read holds the checkpoint, and is retried in another pass over the log.
  */
 final class PageRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(PageRecovery.class);
@@ -26,23 +30,88 @@ final class PageRecovery {
 
   private final BufferPool pool;
   private final PendingRedo pending;
+  private final Flusher flusher;
+  private final LogWriter log;
   private final BooleanSupplier closing;
   private final BackgroundThread thread;
+  private Pass pass;
+  private long pausedAtLsn;
+
+  /** One pass over the pending redo. Confined to the thread. */
+  private static final class Pass {
+    final Progress progress;
+    final Set<Long> unreadable = new HashSet<>();
+    RuntimeException failure;
+    long lsn;
+
+    /** Whether no page has changes below {@link #lsn} any more. */
+    boolean complete = true;
+
+    Pass(long redoBytes) {
+      progress = Progress.logged("applying redo in the background", redoBytes);
+    }
+  }
 
   PageRecovery(
-      BufferPool pool, PendingRedo pending, BackgroundThreads threads, BooleanSupplier closing) {
+      BufferPool pool,
+      PendingRedo pending,
+      Flusher flusher,
+      LogWriter log,
+      long recoveredLsn,
+      BooleanSupplier closing) {
     this.pool = pool;
     this.pending = pending;
+    this.flusher = flusher;
+    this.log = log;
     this.closing = closing;
-    this.thread = threads.retrying("page-recovery", this::recover);
+    this.pausedAtLsn = recoveredLsn;
+    this.thread = log.threads().retrying("page-recovery", () -> recover(recoveredLsn));
   }
 
   void start() {
     thread.start();
   }
 
-  private long recover() {
-    RuntimeException failure = loadPending();
+  private long recover(long endLsn) {
+    if (pass == null) {
+      pass = new Pass(Math.max(0, endLsn - pending.oldestLsn()));
+    }
+    for (PendingRedo.Step step;
+        !thread.stopping() && (step = pending.stepAfter(pass.lsn).orElse(null)) != null; ) {
+      apply(step);
+      long pause = step.pageIds().length == 0 ? 0 : pauseNanos();
+      if (pause > 0) {
+        return pause;
+      }
+    }
+    return endPass();
+  }
+
+  private void apply(PendingRedo.Step step) {
+    loadAll(step.pageIds());
+    pass.lsn = step.endLsn();
+    pass.progress.advance(step.endLsn() - step.startLsn());
+    pass.complete &= Arrays.stream(step.pageIds()).noneMatch(pending::contains);
+    if (pass.complete) {
+      pending.dropBelow(pass.lsn);
+    }
+  }
+
+  /** A pass that has met an error, or repeats one that did, runs to its end to report it. */
+  private long pauseNanos() {
+    if (closing.getAsBoolean() || pass.failure != null || thread.error().isPresent()) {
+      return 0;
+    }
+    long pause = flusher.recoveryPauseNanos(pass.lsn, pausedAtLsn);
+    if (pause > 0) {
+      pausedAtLsn = log.newestLsn();
+    }
+    return pause;
+  }
+
+  private long endPass() {
+    RuntimeException failure = pass.failure;
+    pass = null;
     try {
       pool.loadInherited(closing);
     } catch (EngineException e) {
@@ -54,35 +123,29 @@ final class PageRecovery {
     if (pending.isEmpty()) {
       pending.close();
     }
-    // A page that another thread is loading is still pending.
     return pending.isEmpty() || closing.getAsBoolean() ? BackgroundThread.FINISHED : RECHECK_NANOS;
   }
 
-  /** Returns the last error, or null. One unreadable page does not hold up the others. */
-  private RuntimeException loadPending() {
-    RuntimeException failure = null;
-    Progress progress = Progress.logged("recovering pages in the background", pendingBytes());
-    for (long[] batch = batchFrom(0); batch.length > 0 && !thread.stopping(); ) {
-      long[] next = batchFrom(batch[batch.length - 1] + 1);
-      pool.prefetch(next);
-      for (int i = 0; i < batch.length && !thread.stopping(); i++) {
-        try {
-          if (pending.contains(batch[i])) {
-            load(batch[i]);
-          }
-        } catch (RuntimeException e) {
-          failure = e;
-        }
+  /** One unreadable page does not hold up the others. */
+  private void loadAll(long[] changed) {
+    long[] pageIds = Arrays.stream(changed).filter(id -> !pass.unreadable.contains(id)).toArray();
+    int batch = Math.min(BATCH_PAGES, pool.prefetchLimit());
+    for (int i = 0; i < pageIds.length && !thread.stopping(); i++) {
+      if (i % batch == 0) {
+        // The batch after this one, and at the start this one too.
+        int end = Math.min(i + 2 * batch, pageIds.length);
+        int start = i == 0 ? 0 : Math.min(i + batch, end);
+        pool.prefetch(Arrays.stream(pageIds, start, end).filter(pending::contains).toArray());
       }
-      batch = next;
-      // Sessions recover pages too.
-      progress.advance(progress.totalBytes() - pendingBytes() - progress.doneBytes());
+      try {
+        if (pending.contains(pageIds[i])) { // Sessions recover pages too.
+          load(pageIds[i]);
+        }
+      } catch (RuntimeException e) {
+        pass.unreadable.add(pageIds[i]);
+        pass.failure = e;
+      }
     }
-    return failure;
-  }
-
-  private long pendingBytes() {
-    return pending.pageCount() * PageLayout.PAGE_BYTES;
   }
 
   /** Also waits for a load that read-ahead has begun. */
@@ -97,15 +160,9 @@ final class PageRecovery {
     }
   }
 
-  private long[] batchFrom(long from) {
-    return LongStream.iterate(
-            pending.nextPage(from), id -> id != PageId.NONE, id -> pending.nextPage(id + 1))
-        .limit(Math.min(BATCH_PAGES, pool.prefetchLimit()))
-        .toArray();
-  }
-
   /** A kernel that is closing still completes the current pass. */
   void join() {
+    thread.wake();
     thread.join();
   }
 

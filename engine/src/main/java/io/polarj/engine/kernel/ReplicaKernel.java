@@ -15,6 +15,7 @@ import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.recovery.AppliedRedo;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.GroupApplier;
@@ -44,6 +45,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
   private final FileSystem fileSystem;
   private final Tablespaces tablespaces;
   private final PendingRedo pending;
+  private final AppliedRedo applied;
   private final BufferPool pool;
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
@@ -85,6 +87,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     PageSource pages = storage.pages(true);
     tablespaces = pages.tablespaces();
     pending = settings.newPendingRedo();
+    applied = new AppliedRedo(pending);
     int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
     versions = new PageVersions(checkpoint.lsn(), this::appliedLsn);
     pool = new BufferPool(frames, pages, versions, pending, 0);
@@ -92,7 +95,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     applier =
         new GroupApplier(
             pool,
-            pending,
+            applied,
             treeLatches,
             hooks.watches(),
             (startLsn, endLsn, type, payload) -> {
@@ -206,12 +209,12 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     refresh(); // A file that was truncated and has grown again has these changes in other blocks.
     long lsn = Math.min(checkpointLsn, appliedLsn);
     versions.raiseFloor(lsn);
-    pending.dropBelow(lsn);
+    applied.dropBelow(lsn);
   }
 
   @Override
   public WarmStart warmStart(Runnable release) {
-    return new WarmStart(pending, new InheritedPages(pool, appliedLsn, release));
+    return new WarmStart(applied, new InheritedPages(pool, appliedLsn, release));
   }
 
   /** An upper bound on the number of pages that have pending redo. */

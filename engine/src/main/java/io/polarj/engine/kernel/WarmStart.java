@@ -1,7 +1,7 @@
 package io.polarj.engine.kernel;
 
 import io.polarj.engine.buffer.InheritedPages;
-import io.polarj.engine.buffer.PendingRedo;
+import io.polarj.engine.recovery.AppliedRedo;
 
 /**
  * What a replica has in memory when its node is promoted. Recovery runs as after a crash, but takes
@@ -9,7 +9,7 @@ import io.polarj.engine.buffer.PendingRedo;
  *
  * @param redo the redo that the replica has applied, or null; valid until {@code pages} is closed
  */
-public record WarmStart(PendingRedo redo, InheritedPages pages) {
+public record WarmStart(AppliedRedo redo, InheritedPages pages) {
   public static WarmStart cold() {
     return new WarmStart(null, InheritedPages.none());
   }

@@ -21,7 +21,12 @@ public final class PageSet {
   }
 
   public void addAll(PageSet other) {
-    other.stream().forEach(this::add);
+    other.chunks.forEach((number, added) -> {
+      BitSet chunk = chunks.computeIfAbsent(number, _ -> new BitSet());
+      size -= chunk.cardinality();
+      chunk.or(added);
+      size += chunk.cardinality();
+    });
   }
 
   /** The ids in ascending order. */

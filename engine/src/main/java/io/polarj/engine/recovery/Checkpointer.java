@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *   <li>the durable LSN, read before the flush list, so that every group below it has its pages
  *       listed;
  *   <li>the oldest modification of a dirty page;
- *   <li>the start of recovery, while it has pending redo;
+ *   <li>the oldest redo that recovery has yet to apply;
  *   <li>the LSN before the TRX_STATE record that is written for this checkpoint.
  * </ul>
  */
@@ -114,7 +114,7 @@ public final class Checkpointer implements AutoCloseable {
   /** Takes a checkpoint now and returns its LSN. */
   public synchronized long take() {
     // Read before the flush list: pages move from pending redo to that list, never back.
-    boolean recovering = !pending.isEmpty();
+    long pendingLsn = pending.oldestLsn();
     long before = log.newestLsn();
     if (before == stateEndLsn
         && pool.oldestDirtyLsn() == Long.MAX_VALUE
@@ -123,7 +123,7 @@ public final class Checkpointer implements AutoCloseable {
       return current.lsn(); // Nothing has changed.
     }
     if (log.outOfSpaceState().message() != null
-        && (recovering || pool.oldestDirtyLsn() <= current.lsn())) {
+        && Math.min(pendingLsn, pool.oldestDirtyLsn()) <= current.lsn()) {
       removeRedo();
       return current.lsn(); // It cannot advance, and each attempt would use up scarce redo.
     }
@@ -136,9 +136,7 @@ public final class Checkpointer implements AutoCloseable {
     }
     long lsn = Math.min(before, log.durableLsn());
     lsn = Math.min(lsn, pool.oldestDirtyLsn());
-    if (recovering) {
-      lsn = Math.min(lsn, current.lsn());
-    }
+    lsn = Math.min(lsn, pendingLsn);
     try {
       Checkpoint next =
           current.next(Math.max(lsn, current.lsn()), log.epoch(), participant.payload());

@@ -2,7 +2,6 @@ package io.polarj.engine.recovery;
 
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Frame;
-import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.PageWatches;
 import io.polarj.engine.mtr.TreeLatches;
@@ -27,7 +26,7 @@ public final class GroupApplier {
   private record Change(long pageId, int offset, int length) {}
 
   private final BufferPool pool;
-  private final PendingRedo pending;
+  private final AppliedRedo applied;
   private final TreeLatches treeLatches;
   private final PageWatches watches;
   private final LogicalListener listener;
@@ -42,12 +41,12 @@ public final class GroupApplier {
 
   public GroupApplier(
       BufferPool pool,
-      PendingRedo pending,
+      AppliedRedo applied,
       TreeLatches treeLatches,
       PageWatches watches,
       LogicalListener listener) {
     this.pool = pool;
-    this.pending = pending;
+    this.applied = applied;
     this.treeLatches = treeLatches;
     this.watches = watches;
     this.listener = listener;
@@ -63,7 +62,7 @@ public final class GroupApplier {
       held.add(latch);
     }
     try {
-      pending.add(group);
+      applied.add(group);
       applyToCached(group);
       for (Change change : changes) {
         watches.changed(change.pageId);

@@ -12,6 +12,7 @@ import io.polarj.engine.redo.LogStore;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.redo.Timelines;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,8 @@ import java.util.TreeSet;
 
 /**
  * Recovery's first step: reads the log from the checkpoint to its end, for the page source and the
- * listener.
+ * listener. A promoted node skips the redo that its replica has {@linkplain AppliedRedo applied},
+ * of which the listener receives only the summary.
  */
 public final class RedoScan {
 
@@ -35,6 +37,9 @@ public final class RedoScan {
   private final Set<Integer> dropped = new TreeSet<>();
   private Timelines timelines;
   private long scannedLsn;
+  private long groups;
+  private long adoptedBytes;
+  private Duration time = Duration.ZERO;
 
   public RedoScan(
       PageSource pages, PendingRedo pending, InheritedPages inherited, LogicalListener listener) {
@@ -46,14 +51,14 @@ public final class RedoScan {
   }
 
   /** {@code cached} is a part of this log that a replica has in memory, or null. */
-  public LogStore.Tail run(LogStore log, Checkpoint checkpoint, PendingRedo cached)
+  public LogStore.Tail run(LogStore log, Checkpoint checkpoint, AppliedRedo cached)
       throws IOException {
+    long startNanos = System.nanoTime();
     timelines = checkpoint.timelines();
     scannedLsn = checkpoint.lsn();
-    if (cached != null) {
-      if (pages.recoversFromPendingRedo()) {
-        scannedLsn = pending.share(cached, scannedLsn, this::examine, this::checkFile);
-      }
+    if (cached != null && pages.recoversFromPendingRedo()) {
+      adopt(cached.handOver(pending, scannedLsn));
+    } else if (cached != null) {
       cached.forEachGroup(
           scannedLsn,
           group -> {
@@ -62,7 +67,24 @@ public final class RedoScan {
             }
           });
     }
-    return log.recover(scannedLsn, this::add);
+    LogStore.Tail tail = log.recover(scannedLsn, this::add);
+    time = Duration.ofNanos(System.nanoTime() - startNanos);
+    return tail;
+  }
+
+  /** The records come first, because a file's creation precedes all its changes. */
+  private void adopt(AppliedRedo.Summary summary) {
+    for (AppliedRedo.Logical record : summary.records()) {
+      track(record.type(), record.startLsn(), record.payload());
+      listener.logical(record.startLsn(), record.endLsn(), record.type().code(), record.payload());
+    }
+    summary.lastChanges().forEach(this::checkFile);
+    adoptedBytes = summary.endLsn() - scannedLsn;
+    scannedLsn = summary.endLsn();
+  }
+
+  public ScanCost cost() {
+    return new ScanCost(time, groups, adoptedBytes);
   }
 
   /** Completes the scan, and returns the history up to the end of the log. */
@@ -106,11 +128,11 @@ public final class RedoScan {
   private void add(RedoGroup group) {
     pages.recover(group, pending, inherited);
     scannedLsn = group.endLsn();
+    groups++;
     examine(group);
   }
 
-  private void checkFile(long pageId, long lsn) {
-    int spaceId = PageId.space(pageId);
+  private void checkFile(int spaceId, long lsn) {
     if (!spaces.computeIfAbsent(spaceId, tablespaces::exists)) {
       absent.add(spaceId);
       if (!timelines.isInitial(lsn)) { // Format 1 has no FILE_DROP.
@@ -124,8 +146,7 @@ public final class RedoScan {
         new RedoGroup.Visitor() {
           @Override
           public void page(long pageId, byte[] bytes, int offset, int length) {
-
-            checkFile(pageId, group.endLsn());
+            checkFile(PageId.space(pageId), group.endLsn());
           }
 
           @Override

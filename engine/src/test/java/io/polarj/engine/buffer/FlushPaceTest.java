@@ -43,6 +43,13 @@ class FlushPaceTest {
   }
 
   @Test
+  void recoveryPausesOnlyForWritersAndUntilItsPagesAreDue() {
+    assertThat(pace.recoveryPauseNanos(TARGET_AGE - 1, FlushPace.QUIET_REDO_BYTES)).isPositive();
+    assertThat(pace.recoveryPauseNanos(TARGET_AGE - 1, FlushPace.QUIET_REDO_BYTES - 1)).isZero();
+    assertThat(pace.recoveryPauseNanos(TARGET_AGE, FlushPace.QUIET_REDO_BYTES)).isZero();
+  }
+
+  @Test
   void pagesThatWereDirtiedTogetherAreWrittenEvenly() {
     int pages = 4000;
     tick(pages, change -> change % pages);

@@ -12,9 +12,7 @@ import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.spill.SpillSpace;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,10 +25,7 @@ final class PendingRedoTest {
 
   /** A group that stores the value in each of the first pages. */
   private RedoGroup group(int pages, int value) {
-    return group(new OpBuffer().put8(0), pages, value);
-  }
-
-  private RedoGroup group(OpBuffer out, int pages, int value) {
+    OpBuffer out = new OpBuffer().put8(0);
     for (int page = 0; page < pages; page++) {
       out.put4(RedoFormat.PAGE_SECTION).put4(12).put8(PageId.of(SPACE, page));
       out.put1(PageOps.BYTE).put2(PageLayout.BODY).put1(value);
@@ -69,34 +64,21 @@ final class PendingRedoTest {
     SpillSpace spill = new SpillSpace(directory, Long.MAX_VALUE);
     try (PendingRedo promoted = new PendingRedo(RedoSegment.BYTES, spill)) {
       try (PendingRedo replica = new PendingRedo(RedoSegment.BYTES, spill)) {
-        replica.add(group(6000, 0));
+        replica.add(group(6000, -1));
         long checkpoint = RedoFormat.lsn(position);
-        List<Long> logical = new ArrayList<>();
         for (int value = 1; value <= 100; value++) {
-          OpBuffer out = new OpBuffer().put8(0);
-          if (value % 7 == 0) {
-            logical.add(RedoFormat.lsn(position));
-            out.put4(RedoFormat.LOGICAL_SECTION).put4(4).put4(1);
-          }
-          replica.add(group(out, 5000 - value, value));
+          replica.add(group(5000 - value, value));
         }
         long spilled = spill.usedBytes();
-        List<Long> seen = new ArrayList<>();
-        List<Long> pages = new ArrayList<>();
-        long reached =
-            promoted.share(
-                replica,
-                checkpoint,
-                group -> seen.add(group.startLsn()),
-                (page, _) -> pages.add(page));
-        replica.forEachGroup(reached, promoted::add);
-        assertThat(seen)
-            .isNotEmpty()
-            .isEqualTo(logical.stream().filter(lsn -> lsn < reached).toList());
-        assertThat(pages).hasSize(4999);
-        assertThat(spill.usedBytes()).as("only the last segment is copied").isEqualTo(spilled);
+        assertThat(promoted.adopt(replica, checkpoint)).isEqualTo(RedoFormat.lsn(position));
+        assertThat(spill.usedBytes()).as("nothing is copied").isEqualTo(spilled);
+        assertThat(promoted.oldestLsn()).isEqualTo(checkpoint);
+        assertThat(promoted.stepAfter(0).orElseThrow().pageIds()).hasSize(4999);
+        replica.add(group(1, 101));
       }
-      assertThat(promoted.of(PageId.of(SPACE, 4999))).isNull();
+      assertThat(promoted.contains(PageId.of(SPACE, 4999))).isFalse();
+      assertThat(valueAfter(promoted.of(PageId.of(SPACE, 4999)))).isZero();
+      assertThat(valueAfter(promoted.of(PageId.of(SPACE, 0)))).isEqualTo(100);
       for (int value = 1; value <= 100; value++) {
         assertThat(valueAfter(promoted.of(PageId.of(SPACE, 4999 - value)))).isEqualTo(value);
       }
@@ -114,9 +96,9 @@ final class PendingRedoTest {
       assertThat(pending.pageCount()).isEqualTo(pages);
       assertThat(valueAfter(pending.of(PageId.of(SPACE, 0)))).isEqualTo(2);
       assertThat(valueAfter(pending.of(PageId.of(SPACE, pages - 1)))).isEqualTo(1);
-      assertThat(pending.nextPage(PageId.of(SPACE, 70_000))).isEqualTo(PageId.of(SPACE, 70_000));
+      assertThat(pending.stepAfter(0).orElseThrow().pageIds()).hasSize(pages);
       pending.dropSpace(SPACE);
-      assertThat(pending.nextPage(0)).isEqualTo(PageId.NONE);
+      assertThat(pending.stepAfter(0)).isEmpty();
     }
   }
 }

@@ -1,0 +1,128 @@
+package io.polarj.engine.recovery;
+
+import io.polarj.engine.buffer.PendingRedo;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.LogicalType;
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.redo.RedoGroup;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.agrona.collections.Long2LongHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The redo that a replica has applied and its primary may not have flushed, with a summary of all
+ * that a {@link RedoScan} would learn from it. A promotion adopts both, so its work does not depend
+ * on the checkpoint age. Thread-safe.
+ */
+@NullMarked
+public final class AppliedRedo {
+  /** A logical record of the group that spans these LSNs. */
+  record Logical(long startLsn, long endLsn, LogicalType type, byte[] payload) {}
+
+  /**
+   * What recovery needs to know of the redo from its checkpoint to {@code endLsn}.
+   *
+   * @param records in LSN order: those of files and timelines, and for each kind of transaction
+   *     record the one with the highest id, even if it precedes the checkpoint
+   * @param lastChanges the end LSN of each changed tablespace's last change
+   */
+  record Summary(long endLsn, List<Logical> records, Map<Integer, Long> lastChanges) {}
+
+  private final PendingRedo pending;
+  private final Deque<Logical> filesAndTimelines = new ArrayDeque<>();
+  private final Map<LogicalType, Logical> highestIds = new EnumMap<>(LogicalType.class);
+  private final Long2LongHashMap lastChanges = new Long2LongHashMap(0);
+  private long trimmedLsn;
+
+  public AppliedRedo(PendingRedo pending) {
+    this.pending = pending;
+  }
+
+  /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
+  synchronized void add(RedoGroup group) {
+    pending.add(group);
+    group.visit(
+        new RedoGroup.Visitor() {
+          @Override
+          public void page(long pageId, byte[] bytes, int offset, int length) {
+            lastChanges.put(PageId.space(pageId), group.endLsn());
+          }
+
+          @Override
+          public void logical(int code, byte[] payload) {
+            LogicalType type = LogicalType.of(code, group.startLsn());
+            summarize(new Logical(group.startLsn(), group.endLsn(), type, payload));
+          }
+
+          @Override
+          public void structureChange(long indexId) {
+            // Recovery has no readers.
+          }
+        });
+  }
+
+  private void summarize(Logical record) {
+    switch (record.type) {
+      case FILE_CREATE, FILE_DROP, TIMELINE -> filesAndTimelines.add(record);
+      case TRX_COMMIT, TRX_ROLLBACK, TRX_STATE ->
+          highestIds.merge(record.type, record, (old, next) -> id(next) > id(old) ? next : old);
+      case DICTIONARY, FOREIGN, PURGE, DDL_LOCKS, STATISTICS, LSM_SHAPE, CHANGE_BUFFER -> {
+        // They notify replicas. Recovery finds the same facts in pages.
+      }
+    }
+  }
+
+  private static long id(Logical record) {
+    return record.payload.length < Long.BYTES ? 0 : LogicalPayload.field(record.payload, 0);
+  }
+
+  /** Drops redo up to an LSN that the primary's checkpoint has reached. */
+  public synchronized void dropBelow(long lsn) {
+    pending.dropBelow(lsn);
+    long keptLsn = Math.min(lsn, pending.startLsn());
+    if (keptLsn <= trimmedLsn) {
+      return;
+    }
+    trimmedLsn = keptLsn;
+    while (!filesAndTimelines.isEmpty() && filesAndTimelines.getFirst().endLsn <= keptLsn) {
+      filesAndTimelines.removeFirst();
+    }
+    for (long spaceId : List.copyOf(lastChanges.keySet())) {
+      if (lastChanges.get(spaceId) <= keptLsn) {
+        lastChanges.remove(spaceId);
+        pending.dropSpace((int) spaceId);
+      }
+    }
+  }
+
+  /** Makes the redo from a checkpoint on pending in a recovery too, as far as it is here. */
+  synchronized Summary handOver(PendingRedo recovery, long checkpointLsn) {
+    long endLsn = recovery.adopt(pending, checkpointLsn);
+    if (endLsn == checkpointLsn) {
+      return new Summary(endLsn, List.of(), Map.of());
+    }
+    List<Logical> records = new ArrayList<>(highestIds.values());
+    filesAndTimelines.stream().filter(it -> it.endLsn > checkpointLsn).forEach(records::add);
+    records.sort(Comparator.comparingLong(Logical::endLsn));
+    Map<Integer, Long> changed = new HashMap<>();
+    lastChanges.forEachLong((spaceId, lsn) -> {
+      if (lsn > checkpointLsn) {
+        changed.put((int) spaceId, lsn);
+      }
+    });
+    return new Summary(endLsn, records, changed);
+  }
+
+  /** Passes the groups from the LSN on to the action, in order. */
+  void forEachGroup(long fromLsn, Consumer<RedoGroup> action) {
+    pending.forEachGroup(fromLsn, action);
+  }
+}
