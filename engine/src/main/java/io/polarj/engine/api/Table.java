@@ -5,6 +5,7 @@ import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -48,6 +49,21 @@ public interface Table {
       boolean reverse,
       boolean indexOnly,
       ReadMode mode);
+
+  /**
+   * Reads columns by a consistent read, from the node's column cache where it can. The scan returns
+   * all rows in these ascending ranges of the primary key, and may return others.
+   */
+  @Internal
+  default ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
+    throw new EngineException.NotSupported("a scan by columns of table " + def().name());
+  }
+
+  /** The size of the cache that {@link #scanColumns} uses. */
+  @Internal
+  default long columnCacheBytes() {
+    return 0;
+  }
 
   /**
    * Inserts a row. Throws {@code DuplicateKey}, which leaves the statement's earlier changes in

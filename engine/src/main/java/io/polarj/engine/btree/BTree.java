@@ -194,7 +194,7 @@ public final class BTree implements IndexStore {
         });
   }
 
-  /** A key at which a part of a parallel scan from that key can end, or null for the last leaf. */
+  @Override
   public byte[] partBoundary(byte[] from) {
     return scan(KeyBounds.ALL, false).partBoundary(from);
   }
@@ -286,6 +286,11 @@ public final class BTree implements IndexStore {
   @Override
   public TreeCursor scanPrefixes(KeyBounds bounds, boolean reverse, int bytes) {
     return new TreeCursor(tree, search, bounds.low(), bounds.high(), reverse, bytes);
+  }
+
+  @Override
+  public TreeCursor scanPart(KeyBounds bounds, int bytes) {
+    return TreeCursor.ofPart(tree, search, bounds.low(), bounds.high(), bytes);
   }
 
   /** Estimates the number of records in a range with two dives. Exact within one leaf. */

@@ -65,6 +65,14 @@ public interface IndexStore {
     return scan(bounds, reverse);
   }
 
+  /** A key a few MiB of records above this one, or null if the store ends before. */
+  byte[] partBoundary(byte[] from);
+
+  /** Like {@link #scanPrefixes}, for a range up to a {@link #partBoundary} that is read whole. */
+  default IndexCursor scanPart(KeyBounds bounds, int bytes) {
+    return scanPrefixes(bounds, false, bytes);
+  }
+
   /** Scans upwards from {@code low}, inclusive, to {@code high}, exclusive. Null is unbounded. */
   default IndexCursor ascending(byte[] low, byte[] high) {
     return scan(new KeyBounds(low, high), false);

@@ -88,11 +88,15 @@ public final class TreeCursor implements IndexCursor {
     remaining = 0;
     position = boundary;
     byte[] to = ended ? high : boundary;
-    return () -> {
-      TreeCursor part = new TreeCursor(tree, search, from, to, false, prefixBytes);
-      part.ahead.openFully();
-      return part;
-    };
+    return () -> ofPart(tree, search, from, to, prefixBytes);
+  }
+
+  /** A cursor that will be read to its end, and so reads ahead from the start. */
+  static TreeCursor ofPart(
+      TreeContext tree, TreeSearch search, byte[] low, byte[] high, int prefixBytes) {
+    TreeCursor part = new TreeCursor(tree, search, low, high, false, prefixBytes);
+    part.ahead.openFully();
+    return part;
   }
 
   /** A separator above {@code from} in the parent of its leaf, or null for the last leaf. */

@@ -248,13 +248,21 @@ final class ColumnForm {
     target[offset] ^= (byte) 0x80;
   }
 
+  /** Throws {@code NotSupported} if the unscaled value of a DECIMAL exceeds 64 bits. */
+  long readUnscaled(byte[] source, int offset) {
+    long unscaled = (byte) (source[offset] ^ 0x80);
+    for (int i = 1; i < width; i++) {
+      if (i >= Long.BYTES && unscaled != unscaled << 8 >> 8) {
+        throw new EngineException.NotSupported("a DECIMAL beyond 64 bits in a scan by columns");
+      }
+      unscaled = unscaled << 8 | (source[offset + i] & 0xff);
+    }
+    return unscaled;
+  }
+
   BigDecimal readDecimal(byte[] source, int offset) {
     if (width <= Long.BYTES) {
-      long unscaled = (byte) (source[offset] ^ 0x80);
-      for (int i = 1; i < width; i++) {
-        unscaled = unscaled << 8 | (source[offset + i] & 0xff);
-      }
-      return BigDecimal.valueOf(unscaled, type.scale());
+      return BigDecimal.valueOf(readUnscaled(source, offset), type.scale());
     }
     byte[] bytes = new byte[width];
     System.arraycopy(source, offset, bytes, 0, width);

@@ -1,15 +1,18 @@
 package io.polarj.engine.codec;
 
+import io.polarj.engine.api.ColumnValues;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.codec.ColumnForm.Shape;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -44,7 +47,7 @@ public final class RowCodec {
   private final RowFormat[] formats;
 
   /** Supplies the columns that a row lacks. */
-  private final Row defaults;
+  private final StoredRow defaults;
 
   public RowCodec(TableDef table) {
     this(table.columns());
@@ -60,7 +63,8 @@ public final class RowCodec {
     initialColumns = (int) layout.fields().stream().filter(field -> field.storedIn(0)).count();
     formats = new RowFormat[layout.version() + 1];
     byte[] stored = layout.defaults();
-    defaults = row(stored.length > 0 ? stored : encode(new Object[forms.length], 0), 0);
+    defaults =
+        new StoredRow(this, stored.length > 0 ? stored : encode(new Object[forms.length], 0), 0);
   }
 
   /** The bytes of a new row before its variable-length data, unless its offsets are wide. */
@@ -226,6 +230,52 @@ public final class RowCodec {
     return new StoredRow(this, bytes, offset);
   }
 
+  /** Receives the values of one column, in the forms that {@link ColumnValues} describes. */
+  public interface FieldSink {
+    void addNull();
+
+    void addNumber(long number);
+
+    /** The stored bytes of a value, which {@link #value} decodes. */
+    void addBytes(byte[] bytes, int from, int to);
+  }
+
+  /** Passes each of the columns of the row at {@code offset} to its sink, without boxing. */
+  public void read(byte[] bytes, int offset, int[] columns, FieldSink[] sinks) {
+    StoredRow row = new StoredRow(this, bytes, offset);
+    for (int i = 0; i < columns.length; i++) {
+      (row.lacks(columns[i]) ? defaults : row).read(columns[i], sinks[i]);
+    }
+  }
+
+  /** Decodes the bytes that a {@link FieldSink} has received for the column. */
+  public Object value(int column, byte[] bytes, int from, int to) {
+    ColumnForm form = forms[column];
+    return switch (form.shape()) {
+      case NUMBER -> form.fromNumber(readNumber(form, bytes, from));
+      case DECIMAL -> form.readDecimal(bytes, from);
+      case BYTES -> Arrays.copyOfRange(bytes, from, to);
+      case CHARACTERS ->
+          from == to
+              ? form.emptyText()
+              : new String(bytes, from, to - from, StandardCharsets.UTF_8);
+    };
+  }
+
+  private static long readNumber(ColumnForm form, byte[] bytes, int offset) {
+    int width = form.width();
+    long number = 0;
+    if (offset + Long.BYTES <= bytes.length) {
+      number = (long) LONG.get(bytes, offset);
+    } else {
+      for (int i = 0; i < width; i++) {
+        number |= (bytes[offset + i] & 0xffL) << (i * 8);
+      }
+    }
+    int unused = 64 - width * 8;
+    return form.signed() ? number << unused >> unused : number << unused >>> unused;
+  }
+
   /** Decodes all columns of the row that begins at {@code offset}. */
   public Object[] decode(byte[] bytes, int offset) {
     return row(bytes, offset).toArray();
@@ -287,25 +337,36 @@ public final class RowCodec {
       if (isNull(column)) {
         return null;
       }
-      return switch (form.shape()) {
-        case NUMBER -> form.fromNumber(number(form, fixedAt + format.positions[column]));
-        case DECIMAL -> form.readDecimal(bytes, fixedAt + format.positions[column]);
-        case BYTES -> variable(column);
-        case CHARACTERS -> {
-          int from = start(column);
-          int length = end(column) - from;
-          yield length == 0
-              ? form.emptyText()
-              : new String(bytes, from, length, StandardCharsets.UTF_8);
-        }
-      };
+      int at = fixedAt + format.positions[column];
+      return form.width() > 0
+          ? codec.value(column, bytes, at, at + form.width())
+          : codec.value(column, bytes, start(column), end(column));
+    }
+
+    void read(int column, FieldSink sink) {
+      ColumnForm form = codec.forms[column];
+      int at = fixedAt + format.positions[column];
+      if (isNull(column)) {
+        sink.addNull();
+      } else if (form.width() == 0) {
+        sink.addBytes(bytes, start(column), end(column));
+      } else if (form.shape() == Shape.DECIMAL) {
+        sink.addNumber(form.readUnscaled(bytes, at));
+      } else if (form.type().kind() == TypeKind.FLOAT) {
+        float number = Float.intBitsToFloat((int) readNumber(form, bytes, at));
+        sink.addNumber(Double.doubleToRawLongBits(number));
+      } else if (ColumnValues.isNumber(form.type())) {
+        sink.addNumber(readNumber(form, bytes, at));
+      } else {
+        sink.addBytes(bytes, at, at + form.width());
+      }
     }
 
     @Override
     public long getLong(int column) {
       return lacks(column)
           ? codec.defaults.getLong(column)
-          : number(codec.forms[column], fixedAt + format.positions[column]);
+          : readNumber(codec.forms[column], bytes, fixedAt + format.positions[column]);
     }
 
     @Override
@@ -349,19 +410,6 @@ public final class RowCodec {
       return wide
           ? (int) INT.get(bytes, offsetsAt + index * 4)
           : (short) SHORT.get(bytes, offsetsAt + index * 2) & 0xffff;
-    }
-
-    private long number(ColumnForm form, int offset) {
-      int width = form.width();
-      if (width == 8) {
-        return (long) LONG.get(bytes, offset);
-      }
-      long number = 0;
-      for (int i = 0; i < width; i++) {
-        number |= (bytes[offset + i] & 0xffL) << (i * 8);
-      }
-      int unused = 64 - width * 8;
-      return form.signed() ? number << unused >> unused : number;
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.engine.history;
 
+import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
@@ -14,6 +15,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,16 @@ record PastTable(Table current, StoredTable stored, EngineTransaction reader) im
       boolean indexOnly,
       ReadMode mode) {
     return current.scan(reader, index, range, reverse, indexOnly, unlocked(mode));
+  }
+
+  @Override
+  public ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
+    return current.scanColumns(reader, ranges, columns);
+  }
+
+  @Override
+  public long columnCacheBytes() {
+    return current.columnCacheBytes();
   }
 
   private static ReadMode unlocked(ReadMode mode) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
  * @param spillDirectory where pending redo beyond that memory is kept
  * @param changeBufferBytes the size limit of the change buffer; 0 turns it off
  * @param cold the store of cold extents, whose cache is in the spill directory
+ * @param columnCacheBytes memory for decoded columns; 0 turns the cache off
  */
 public record EngineConfig(
     long bufferPoolBytes,
@@ -30,7 +31,8 @@ public record EngineConfig(
     long pendingRedoBytes,
     Path spillDirectory,
     long changeBufferBytes,
-    ColdSettings cold) {
+    ColdSettings cold,
+    long columnCacheBytes) {
   public EngineConfig {
     require(bufferPoolBytes >= 1 << 20, "bufferPoolBytes", bufferPoolBytes, "at least 1 MiB");
     require(
@@ -56,6 +58,7 @@ public record EngineConfig(
         "1 to 2^30");
     require(pendingRedoBytes >= 4 << 20, "pendingRedoBytes", pendingRedoBytes, "at least 4 MiB");
     require(changeBufferBytes >= 0, "changeBufferBytes", changeBufferBytes, "at least 0");
+    require(columnCacheBytes >= 0, "columnCacheBytes", columnCacheBytes, "at least 0");
   }
 
   public EngineConfig(
@@ -75,7 +78,8 @@ public record EngineConfig(
         KernelSettings.DEFAULT_PENDING_REDO_BYTES,
         SpillSpace.inSystemDirectory().directory(),
         0,
-        ColdSettings.NONE);
+        ColdSettings.NONE,
+        bufferPoolBytes / 2);
   }
 
   private static void require(boolean ok, String name, long value, String allowed) {
@@ -104,7 +108,8 @@ public record EngineConfig(
         pendingRedoBytes,
         spillDirectory,
         changeBufferBytes,
-        cold);
+        cold,
+        columnCacheBytes);
   }
 
   public EngineConfig withPendingRedo(long bytes, Path directory) {
@@ -118,7 +123,8 @@ public record EngineConfig(
         bytes,
         directory,
         changeBufferBytes,
-        cold);
+        cold,
+        columnCacheBytes);
   }
 
   public EngineConfig withChangeBufferBytes(long bytes) {
@@ -132,7 +138,8 @@ public record EngineConfig(
         pendingRedoBytes,
         spillDirectory,
         bytes,
-        cold);
+        cold,
+        columnCacheBytes);
   }
 
   public EngineConfig withCold(ColdSettings settings) {
@@ -146,7 +153,23 @@ public record EngineConfig(
         pendingRedoBytes,
         spillDirectory,
         changeBufferBytes,
-        settings);
+        settings,
+        columnCacheBytes);
+  }
+
+  public EngineConfig withColumnCacheBytes(long bytes) {
+    return new EngineConfig(
+        bufferPoolBytes,
+        redoFileBytes,
+        logBufferBytes,
+        maxCheckpointAgeBytes,
+        dirtyPercent,
+        lockWaitSeconds,
+        pendingRedoBytes,
+        spillDirectory,
+        changeBufferBytes,
+        cold,
+        bytes);
   }
 
   KernelSettings kernel() {

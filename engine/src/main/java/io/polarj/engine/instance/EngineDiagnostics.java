@@ -38,6 +38,7 @@ public final class EngineDiagnostics {
     counters.putAll(transactions.rowLocks().counters());
     counters.putAll(components.maintenance.counters());
     counters.putAll(components.tables.counters());
+    counters.putAll(components.columnCache.counters());
     counters.putAll(transactions.metadataLocks().counters());
     counters.putAll(kernel.log().counters());
     counters.put("Polarj_flushed_changed_bytes", kernel.cleaner().changedBytesWritten());

@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -61,6 +62,7 @@ final class PrimaryComponents {
   final Transactions transactions;
   final CatalogCache catalog;
   final TableRegistry tables;
+  final ColumnCache columnCache;
   final Purge purge;
   final PrimaryWindow flashback;
   final PrimaryBinlog binlog;
@@ -171,6 +173,9 @@ final class PrimaryComponents {
             true);
     tables.changeBuffer(maintenance.changeBuffer);
     tables.window(flashback);
+    columnCache = new ColumnCache(config.columnCacheBytes(), transactions);
+    transactions.changeListener(columnCache);
+    tables.columnCache(columnCache);
 
     if (held) {
       purge.remoteBound(() -> 0);
@@ -280,6 +285,7 @@ final class PrimaryComponents {
     purge.close();
     flashback.close();
     lsm.close();
+    columnCache.close();
     try {
       maintenance.close();
       if (kernel.redo().healthy()) {
@@ -316,6 +322,7 @@ final class PrimaryComponents {
     maintenance.abandon();
     tables.lsmTrees().close();
     lsm.close();
+    columnCache.close();
     kernel.abandon();
     binlog.close();
     rollbacks.close();

@@ -17,6 +17,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.binlog.ReplicaBinlog;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
+import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -33,12 +34,14 @@ import io.polarj.engine.lsm.lock.LeafLocks;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.partition.PartitionedTable;
+import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.statistics.StatisticsStore;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.table.AutoIncrement;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.ReplayedUndo;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
@@ -77,6 +80,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private final Dictionary dictionary;
   private final CatalogCache catalog;
   private final TableRegistry tables;
+  private final ColumnCache columnCache;
+  private final ReplayedUndo replayedUndo;
   private final DroppedTables droppedTables;
   private final LsmTrees lsmTrees;
   private final StatisticsStore statistics;
@@ -121,7 +126,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private ReplicaEngine(DatabaseStorage storage, EngineConfig config) {
     this.fileSystem = storage.volume();
     table = new TransactionTable(1, List.of(), 0);
-    kernel = ReplicaKernel.open(storage, config.kernel(), this::logical);
+    kernel = ReplicaKernel.open(storage, config.kernel(), new AppliedRedo());
     changeBuffer = new ReplicaChangeBuffer(kernel);
     onStandby = kernel.onStandby();
     // A volume's first checkpoint has no payload, because no transaction has run yet.
@@ -157,6 +162,9 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     flashback =
         new ReplicaWindow(dictionary, catalog, transactions.snapshots(), SystemClock.INSTANCE);
     tables.window(flashback);
+    columnCache = new ColumnCache(config.columnCacheBytes(), transactions);
+    replayedUndo = new ReplayedUndo(transactions, columnCache);
+    tables.columnCache(columnCache);
     droppedTables = new DroppedTables(tables, kernel, this::oldestSnapshot);
   }
 
@@ -170,7 +178,21 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     return Math.min(applied, catalogLsn);
   }
 
-  private void logical(long startLsn, long endLsn, int type, byte[] payload) {
+  private final class AppliedRedo implements LogicalListener {
+    @Override
+    public void logical(long startLsn, long endLsn, int type, byte[] payload) {
+      applyLogical(endLsn, type, payload);
+    }
+
+    @Override
+    public void applied(long pageId, byte[] ops, int offset, int length) {
+      if (stateKnown) {
+        replayedUndo.applied(pageId, ops, offset, length);
+      }
+    }
+  }
+
+  private void applyLogical(long endLsn, int type, byte[] payload) {
     ByteBuffer in = ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);
     if (type == LogicalType.TRX_COMMIT.code() || type == LogicalType.TRX_ROLLBACK.code()) {
       binlog.committed(endLsn);
@@ -297,6 +319,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only the apply thread updates it.
   public void abortReaders() {
     readerGeneration = readerGeneration + 1;
+    columnCache.changesUnknownRows();
     locks.revokeAll("the replica stopped serving reads");
   }
 
@@ -468,6 +491,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     Map<String, Long> counters = new LinkedHashMap<>(kernel.pool().counters());
     counters.putAll(changeBuffer.counters());
     counters.putAll(tables.counters());
+    counters.putAll(columnCache.counters());
     counters.putAll(transactions.metadataLocks().counters());
     counters.putAll(lsmTrees.counters());
     counters.put("Innodb_rows_read", tables.counts().read().sum());
@@ -482,6 +506,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   public void close() {
     if (!closed) {
       closed = true;
+      columnCache.close();
       lsmTrees.close();
       kernel.close();
     }

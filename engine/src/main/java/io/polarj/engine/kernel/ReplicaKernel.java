@@ -98,11 +98,19 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
             applied,
             treeLatches,
             hooks.watches(),
-            (startLsn, endLsn, type, payload) -> {
-              if (type == LogicalType.TIMELINE.code()) {
-                fork(LogicalPayload.field(payload, 0), startLsn);
+            new LogicalListener() {
+              @Override
+              public void logical(long startLsn, long endLsn, int type, byte[] payload) {
+                if (type == LogicalType.TIMELINE.code()) {
+                  fork(LogicalPayload.field(payload, 0), startLsn);
+                }
+                listener.logical(startLsn, endLsn, type, payload);
               }
-              listener.logical(startLsn, endLsn, type, payload);
+
+              @Override
+              public void applied(long pageId, byte[] ops, int offset, int length) {
+                listener.applied(pageId, ops, offset, length);
+              }
             });
     appliedLsn = checkpoint.lsn();
     pool.onRead(pageLsn -> {

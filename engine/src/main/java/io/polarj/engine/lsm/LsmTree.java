@@ -114,6 +114,11 @@ public final class LsmTree implements IndexStore {
   }
 
   @Override
+  public byte[] partBoundary(byte[] from) {
+    return levels.partBoundary(from);
+  }
+
+  @Override
   public void throttle() {
     background.throttle(maintenance);
   }

@@ -34,7 +34,25 @@ public final class PageOps {
   public static final int TYPE = 9;
   public static final int STAMP = 10;
 
+  /** The bytes of a {@link #BYTES} operation before its data. */
+  public static final int BYTES_HEADER = 5;
+
   private PageOps() {}
+
+  /** The encoded length of the operation at that index of a little-endian buffer. */
+  public static int length(ByteBuffer ops, int at) {
+    return switch (ops.get(at)) {
+      case TYPE, STAMP -> 3;
+      case BYTE -> 4;
+      case SHORT -> 5;
+      case FILL -> 6;
+      case INT, MOVE -> 7;
+      case LONG, INIT -> 11;
+      case BYTES -> BYTES_HEADER + (ops.getShort(at + 3) & 0xffff);
+      default ->
+          throw new EngineException.Corruption("redo holds the page operation " + ops.get(at));
+    };
+  }
 
   /** Throws unless page operations may change the range. */
   public static void checkRange(int offset, int length) {

@@ -1,5 +1,6 @@
 package io.polarj.engine.partition;
 
+import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -22,6 +23,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableRegistry;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -203,6 +205,29 @@ public final class PartitionedTable implements Table {
         ? new MergedCursor(
             positions, opener, parent.data().index(index.id()).codec().whole(), reverse)
         : new ConcatenatedCursor(positions, opener);
+  }
+
+  @Override
+  public ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
+    Iterator<Integer> remaining = IntStream.of(selected()).iterator();
+    return new ColumnScan() {
+      private ColumnScan current = () -> null;
+
+      @Override
+      public Part next() {
+        Part part = current.next();
+        while (part == null && remaining.hasNext()) {
+          current = leaf(remaining.next()).scanColumns(transaction, ranges, columns);
+          part = current.next();
+        }
+        return part;
+      }
+    };
+  }
+
+  @Override
+  public long columnCacheBytes() {
+    return parent.columnCacheBytes();
   }
 
   int place(Object[] row) {

@@ -72,6 +72,9 @@ public final class GroupApplier {
         held.get(i).unlockWrite(stamps[i]);
       }
     }
+    for (Change change : changes) {
+      listener.applied(change.pageId, group.bytes(), change.offset, change.length);
+    }
     for (int i = 0; i < logicalTypes.size(); i++) {
       listener.logical(
           group.startLsn(), group.endLsn(), logicalTypes.get(i), logicalPayloads.get(i));

@@ -13,4 +13,7 @@ public interface LogicalListener {
    * LogicalType} code.
    */
   void logical(long startLsn, long endLsn, int type, byte[] payload);
+
+  /** On a replica: a group's operations on one page, which precede its logical records. */
+  default void applied(long pageId, byte[] ops, int offset, int length) {}
 }

@@ -1,5 +1,6 @@
 package io.polarj.engine.table;
 
+import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
@@ -13,6 +14,8 @@ import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.codec.ExactScan;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.KeyCodec;
+import io.polarj.engine.column.CachedTable;
+import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.error.EngineException.DuplicateKey;
 import io.polarj.engine.history.FlashbackWindow;
@@ -22,6 +25,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
@@ -48,13 +52,17 @@ public final class EngineTable implements Table {
   private final LongAdder changedRows = new LongAdder();
   private final boolean writable;
   private final AutoIncrementSequence sequence;
+  private final ColumnCache columnCache;
+  private CachedTable cachedColumns;
 
   public EngineTable(
       TableData table,
       Transactions transactions,
       Definitions definitions,
       RowCounts counts,
-      FlashbackWindow window) {
+      FlashbackWindow window,
+      ColumnCache columnCache) {
+    this.columnCache = columnCache;
     this.table = table;
     this.window = window;
     this.transactions = transactions;
@@ -201,6 +209,30 @@ public final class EngineTable implements Table {
         reverse,
         new SnapshotCursor(
             table, tree, reader, own, cursor, snapshot, indexOnly, mode, counts.read));
+  }
+
+  @Override
+  public ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
+    EngineTransaction own = engine(transaction);
+    beginRead(own, ReadMode.SNAPSHOT);
+    IndexTree tree = table.clustered();
+    List<KeyBounds> bounds =
+        ranges.stream().map(tree.codec()::bounds).filter(each -> !each.empty()).toList();
+    VisibleRows rows = new VisibleRows(table, reader, own, snapshot(own, tree), counts.read);
+    return columnCache.scan(cachedColumns(), rows, bounds, columns);
+  }
+
+  @Override
+  public long columnCacheBytes() {
+    return columnCache.capacityBytes();
+  }
+
+  /** Most tables are never read by columns, and need no memory for it. */
+  private synchronized CachedTable cachedColumns() {
+    if (cachedColumns == null) {
+      cachedColumns = new CachedTable(def(), table.rows());
+    }
+    return cachedColumns;
   }
 
   private static final class EmptyCursor implements RowCursor {

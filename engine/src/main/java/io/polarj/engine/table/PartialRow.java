@@ -34,6 +34,11 @@ final class PartialRow implements ClusteredRow {
     return prefix;
   }
 
+  /** At least that many bytes of the stored form. */
+  byte[] prefix(int bytes) {
+    return through(bytes).version();
+  }
+
   private Row holding(int column) {
     return column == columns()
         ? prefix

@@ -5,6 +5,7 @@ import io.polarj.engine.btree.IndexStore;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.codec.KeyCodec;
 import io.polarj.engine.codec.RowCodec;
+import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.history.FlashbackWindow;
 import io.polarj.engine.lsm.LsmTrees;
@@ -40,6 +41,7 @@ public final class TableRegistry {
   private final LongAdder opened = new LongAdder();
   private volatile ChangeBuffer changeBuffer;
   private volatile FlashbackWindow window;
+  private volatile ColumnCache columnCache;
 
   /**
    * @param autoIncrements creates the AUTO_INCREMENT counter for a table id
@@ -70,6 +72,11 @@ public final class TableRegistry {
   /** Call it before any table is opened. */
   public void window(FlashbackWindow flashback) {
     window = flashback;
+  }
+
+  /** Call it before any table is opened. */
+  public void columnCache(ColumnCache cache) {
+    columnCache = cache;
   }
 
   public EngineTable.RowCounts counts() {
@@ -122,7 +129,7 @@ public final class TableRegistry {
     if (before == null && counted) {
       data.initializeCounters();
     }
-    return new EngineTable(data, transactions, definitions, counts, window);
+    return new EngineTable(data, transactions, definitions, counts, window, columnCache);
   }
 
   private IndexTree indexTree(
@@ -168,6 +175,7 @@ public final class TableRegistry {
     EngineTable table = open.remove(id);
     if (table != null) {
       table.data().discard();
+      columnCache.drop(id);
       latches.remove(table.data().clustered().id());
       table.data().secondaries().forEach(index -> latches.remove(index.id()));
     }

@@ -602,6 +602,7 @@ public final class EngineTransaction implements Transaction {
 
   /** Writes an undo record and returns the roll pointer for the new row version. */
   public long writeUndo(UndoRecord record) {
+    shared.beforeChange(record);
     long position = shared.undoLog().append(lease.segment(), record);
     lease.added(position);
     return position;
@@ -609,6 +610,7 @@ public final class EngineTransaction implements Transaction {
 
   /** Writes undo records page by page, and returns their roll pointers. */
   public long[] writeUndo(List<UndoRecord> records) {
+    records.forEach(shared::beforeChange);
     long[] positions = new long[records.size()];
     int[] count = {0};
     shared

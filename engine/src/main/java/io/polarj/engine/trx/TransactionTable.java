@@ -149,6 +149,11 @@ public final class TransactionTable {
     }
   }
 
+  /** On a replica: the transaction has written undo, and counts as active until it ends. */
+  synchronized void observeWriter(long id) {
+    observe(id);
+  }
+
   /** Whether the transaction had committed or rolled back at {@code knownLsn(lsn)}. */
   public boolean endedBy(long id, long lsn) {
     return window.endedBy(id, lsn);

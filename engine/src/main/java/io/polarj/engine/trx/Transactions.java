@@ -93,6 +93,7 @@ public final class Transactions {
   private final LongAdder rollbacks = new LongAdder();
   private volatile RowChanges rowChanges;
   private volatile EndListener endListener;
+  private volatile RowChangeListener changeListener;
   private volatile Runnable ended = () -> {};
   private volatile long lockWaitMillis = 50_000;
 
@@ -143,6 +144,18 @@ public final class Transactions {
   /** Sets the listener, or removes it with null. */
   public void endListener(EndListener listener) {
     endListener = listener;
+  }
+
+  /** On the primary: sets the listener for the row changes from now on. */
+  public void changeListener(RowChangeListener listener) {
+    changeListener = listener;
+  }
+
+  void beforeChange(UndoRecord undo) {
+    RowChangeListener listener = changeListener;
+    if (listener != null) {
+      listener.changes(undo.tableId(), undo.key(), undo.trxId());
+    }
   }
 
   /** Passes the newest view to a short action, during which no transaction ends. */

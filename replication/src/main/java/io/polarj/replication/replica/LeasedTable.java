@@ -1,5 +1,6 @@
 package io.polarj.replication.replica;
 
+import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
@@ -71,6 +72,21 @@ final class LeasedTable implements Table {
     LeasedTransaction own = leased(transaction);
     return new LeasedCursor(
         own, own.read(() -> inner.scan(own.inner(), index, range, reverse, indexOnly, mode)));
+  }
+
+  @Override
+  public ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
+    LeasedTransaction own = leased(transaction);
+    ColumnScan scan = own.read(() -> inner.scanColumns(own.inner(), ranges, columns));
+    return () -> {
+      ColumnScan.Part part = own.read(scan::next);
+      return part == null ? null : pruning -> own.read(() -> part.read(pruning));
+    };
+  }
+
+  @Override
+  public long columnCacheBytes() {
+    return inner.columnCacheBytes();
   }
 
   private record LeasedCursor(LeasedTransaction transaction, RowCursor inner) implements RowCursor {

@@ -18,6 +18,12 @@ public final class DatabaseKeys {
   public static final Setting<Long> REPLICA_BUFFER_POOL_SIZE =
       SUBJECT.declare(
           "replica.buffer.pool.size", size("1M"), "256M", "Page cache of each read replica.");
+  public static final Setting<Long> COLUMN_CACHE_SIZE =
+      SUBJECT.declare(
+          "column.cache.size",
+          size(),
+          "4M",
+          "Each node's cache of decoded columns for reports. It takes memory only as it fills, and 0 turns it off. By default half of buffer.pool.size, or an eighth with POLARJ_AUTO_SIZE, and at least 4M.");
   public static final Setting<Long> REDO_FILE_SIZE =
       SUBJECT.declare(
           "redo.file.size",

@@ -14,6 +14,9 @@ final class ScaledDefaults {
 
   private static final Map<Setting<Long>, ToLongFunction<SettingValues>> RULES =
       Map.of(
+          DatabaseKeys.COLUMN_CACHE_SIZE,
+          values ->
+              values.get(DatabaseKeys.BUFFER_POOL_SIZE) / (MemoryLimit.CURRENT.isPresent() ? 8 : 2),
           DatabaseKeys.REDO_AGE_MAX,
           ScaledDefaults::redoAge,
           DatabaseKeys.REDO_PENDING_MEMORY,

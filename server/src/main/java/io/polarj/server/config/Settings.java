@@ -418,7 +418,8 @@ public final class Settings {
         get(DatabaseKeys.CHANGE_BUFFER_SIZE),
         new ColdSettings(
             () -> coldTarget().map(ColdStore.class::cast).orElse(ColdStore.NONE),
-            get(BackupKeys.COLD_CACHE_SIZE)));
+            get(BackupKeys.COLD_CACHE_SIZE)),
+        get(DatabaseKeys.COLUMN_CACHE_SIZE));
   }
 
   /** Opens {@code cold.target} without accessing it. */

@@ -116,6 +116,11 @@ public final class Levels {
     return new LevelsCursor(this, new KeyBounds(low, high), reverse, valueBytes);
   }
 
+  /** A key a few MiB of records above this one, or null if the tree ends before. */
+  public byte[] partBoundary(byte[] from) {
+    return read(shape -> LevelsCursor.partBoundary(shape, from));
+  }
+
   /** Brings the cold blocks of a short range into the caches. Its low key is not null. */
   public void fetch(KeyBounds range) {
     if (!read(shape -> shape.level2().isLocal(range))) {

@@ -91,8 +91,7 @@ final class LevelsCursor implements IndexCursor {
       return null;
     }
     byte[] from = Objects.requireNonNullElse(remaining().low(), Keys.LOWEST);
-    byte[] boundary =
-        KeyBounds.groupBoundary(levels.read(current -> partBoundary(current, from)), groupBytes);
+    byte[] boundary = KeyBounds.groupBoundary(levels.partBoundary(from), groupBytes);
     ended = boundary == null || !Keys.below(boundary, bounds.high());
     byte[] to = ended ? bounds.high() : boundary;
     bounds = new KeyBounds(boundary, bounds.high());
@@ -102,7 +101,7 @@ final class LevelsCursor implements IndexCursor {
   }
 
   /** The nearest of the boundaries that the sources propose, or null if all end before theirs. */
-  private static byte[] partBoundary(Shape shape, byte[] from) {
+  static byte[] partBoundary(Shape shape, byte[] from) {
     return Stream.concat(
             shape.memtables().stream().map(memtable -> memtable.tree().partBoundary(from)),
             shape.runs().stream().map(run -> run.boundaryAbove(from, PART_BLOCKS)))

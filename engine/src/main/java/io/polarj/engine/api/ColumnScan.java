@@ -1,0 +1,35 @@
+package io.polarj.engine.api;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consistent read of some columns of a table, divided into parts in the order of the primary key.
+ * One thread takes the parts, and any thread may read them; see {@link
+ * Transaction#beginParallelReads}.
+ */
+@Internal
+@NullMarked
+public interface ColumnScan {
+  /** Lets a scan omit rows that its caller would reject. */
+  interface Pruning {
+    /**
+     * Whether no row is wanted whose number in a column is NULL or lies between these two.
+     *
+     * @param position the column's position among those that are read
+     */
+    boolean excludes(int position, long min, long max);
+  }
+
+  /** A few megabytes of the table. */
+  interface Part {
+    /** Throws {@code NotSupported} if the values are too long, or a number has no 64-bit form. */
+    Rows read(Pruning pruning);
+  }
+
+  record Rows(int count, List<ColumnValues> columns) {}
+
+  /** Returns null after the last part. */
+  @Nullable Part next();
+}
