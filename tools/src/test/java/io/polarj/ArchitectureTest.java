@@ -88,12 +88,12 @@ class ArchitectureTest {
       """
       schema error api background page redo buffer mtr space recovery replay storage logservice
       kernel codec temporary btree lsm changebuffer lock trx reclaim dictionary binlog history
-      table partition statistics alter check instance
+      column table partition statistics alter check instance
       """;
 
   private static final String SQL_LAYERS =
       """
-      error value memory lex metadata parse audit session expr bind operator catalog plan exec
+      error value memory lex metadata parse audit session expr bind operator batch catalog plan exec
       dispatch protocol scheduler
       """;
 

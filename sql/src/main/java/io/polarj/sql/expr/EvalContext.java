@@ -8,6 +8,7 @@ import io.polarj.sql.session.spill.StatementMemory;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.function.Supplier;
+import org.apache.calcite.rex.RexCall;
 
 /**
  * The state that expressions can read besides their row. Each running statement has its own. Not
@@ -32,13 +33,27 @@ public class EvalContext {
     this.session = session;
   }
 
-  /** For a worker: copies the outer rows of {@code parent}, and forks its memory. */
+  /**
+   * For a worker: copies the outer rows of {@code parent} and the variables that its conditions
+   * have read, and forks its memory.
+   */
   protected EvalContext(EvalSettings workerSettings, EvalContext parent) {
     parameters = parent.parameters;
     settings = workerSettings;
     session = null;
     outerRows = parent.outerRows.clone();
     memory = parent.memory().fork(workerSettings);
+    if (parent.states != null) {
+      states = new IdentityHashMap<>(parent.states);
+      states.keySet().removeIf(key -> !(key instanceof RexCall));
+    }
+  }
+
+  /** For the same statement and thread, without the state of {@code parent}'s expressions. */
+  protected EvalContext(EvalContext parent) {
+    this(parent.parameters, parent.session);
+    outerRows = parent.outerRows.clone();
+    memory = parent.memory();
   }
 
   /** The context that runs the statement's subqueries and receives its warnings. */

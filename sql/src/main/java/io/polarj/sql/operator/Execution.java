@@ -45,6 +45,7 @@ public final class Execution extends EvalContext implements SearchContext {
   private TableActivity activity;
   private int pastTables;
   private boolean parallelScans;
+  private boolean batchesFailed;
   private Object[] slots = NO_ROW;
   private long ticks;
   private int ticksPerCheck = 1;
@@ -68,6 +69,21 @@ public final class Execution extends EvalContext implements SearchContext {
     this.workerCounts = new long[COUNTERS.length];
   }
 
+  private Execution(Execution parent) {
+    super(parent);
+    this.transaction = parent.transaction;
+    this.tables = parent.tables;
+    this.activity = parent.activity;
+    this.pastTables = parent.pastTables;
+    this.parallelScans = parent.parallelScans;
+    this.workerCounts = null;
+  }
+
+  /** For work that may be discarded: it shares no results of subqueries with this execution. */
+  public Execution isolated() {
+    return new Execution(this);
+  }
+
   /** Replaces the first tables with their state at these times, before any row is read. */
   public void openPastTables(List<Expr> times) {
     pastTables = times.size();
@@ -85,8 +101,17 @@ public final class Execution extends EvalContext implements SearchContext {
     return parallelScans;
   }
 
+  public boolean allowsBatches() {
+    return parallelScans && !batchesFailed;
+  }
+
+  /** The row plan that replaces abandoned batches may have others, which would fail again. */
+  public void forbidBatches() {
+    batchesFailed = true;
+  }
+
   /** The execution of one part of a parallel scan. The caller closes its memory. */
-  Execution fork(BooleanSupplier cancelled) {
+  public Execution fork(BooleanSupplier cancelled) {
     return new Execution(this, new WorkerSettings(settings(), cancelled));
   }
 
@@ -105,6 +130,14 @@ public final class Execution extends EvalContext implements SearchContext {
     }
   }
 
+  void count(StatusCounter counter, long amount) {
+    if (workerCounts == null) {
+      session().statistics().add(counter, amount);
+    } else {
+      workerCounts[counter.ordinal()] += amount;
+    }
+  }
+
   public void countRowsIn(TableActivity nodeActivity) {
     activity = nodeActivity;
   }
@@ -117,7 +150,7 @@ public final class Execution extends EvalContext implements SearchContext {
     return Store.of(table).has(Capability.STATISTICS) ? activity.of(table) : activity.unreported();
   }
 
-  void addCounts(Execution worker) {
+  public void addCounts(Execution worker) {
     for (int i = 0; i < COUNTERS.length; i++) {
       session().statistics().add(COUNTERS[i], worker.workerCounts[i]);
     }

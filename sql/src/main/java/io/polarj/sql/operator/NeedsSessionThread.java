@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
 /** The worker of a parallel scan gives up its part, and the session's thread repeats it. */
-final class NeedsSessionThread extends RuntimeException {
+public final class NeedsSessionThread extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   NeedsSessionThread(String reason) {

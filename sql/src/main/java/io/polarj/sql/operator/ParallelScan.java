@@ -46,10 +46,13 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
   private RowSource current;
 
   /** The parts that are split off, or null while the session's thread reads the scan itself. */
-  private PartQueue parts;
+  private PartQueue<Result> parts;
+
+  /** The rows of those parts, in case the session's thread must repeat one. */
+  private final Deque<Supplier<RowCursor>> rowsOfParts = new ArrayDeque<>(0);
 
   /** The part that {@code current} reads, if any. */
-  private PartQueue.Part part;
+  private PartQueue.Part<Result> part;
 
   private int droppedParts;
 
@@ -132,17 +135,18 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
         && droppedParts < MAX_DROPPED_PARTS
         && stages.stream().allMatch(Stage::shareable)) {
       execution.memory().register(this);
-      parts = new PartQueue((int) degree, execution, this::reduce);
+      parts = new PartQueue<>((int) degree, execution);
     }
   }
 
-  private PartQueue.Part nextPart() {
+  private PartQueue.Part<Result> nextPart() {
     while (droppedParts < MAX_DROPPED_PARTS && !parts.isFull()) {
       Supplier<RowCursor> rows = scan.splitOff();
       if (rows == null) {
         break;
       }
-      parts.add(rows);
+      rowsOfParts.add(rows);
+      parts.add(worker -> reduce(rows.get(), worker));
     }
     return parts.poll();
   }
@@ -153,8 +157,9 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
     }
   }
 
-  private RowSource rowsOf(PartQueue.Part next) {
+  private RowSource rowsOf(PartQueue.Part<Result> next) {
     execution.session().checkInterrupted();
+    Supplier<RowCursor> stored = rowsOfParts.remove();
     RowSource rows = next.result() == null ? null : next.result().consume();
     if (rows != null) {
       execution.count(StatusCounter.POLARJ_PARALLEL_PARTS);
@@ -163,7 +168,7 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
     }
     droppedParts++;
     next.release();
-    return staged(access.part(execution, next.open()), execution);
+    return staged(access.part(execution, stored.get()), execution);
   }
 
   private RowSource untilPause() {
@@ -190,7 +195,7 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
   private void stopWorkers() {
     if (parts != null) {
       execution.memory().unregister(this);
-      PartQueue stopped = parts;
+      PartQueue<Result> stopped = parts;
       parts = null;
       stopped.close();
     }

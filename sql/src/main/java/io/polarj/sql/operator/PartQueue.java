@@ -1,6 +1,5 @@
 package io.polarj.sql.operator;
 
-import io.polarj.engine.api.RowCursor;
 import io.polarj.platform.loop.Uninterruptible;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.StoredRowMemory;
@@ -10,47 +9,48 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The parts of a parallel scan, from their split to their consumption in the same order. Pool
- * threads and the session's thread both reduce parts, so a busy pool never stalls a query. A pool
+ * threads and the session's thread both run parts, so a busy pool never stalls a query. A pool
  * thread never waits for the session. The session's thread makes all calls.
  */
-final class PartQueue {
+public final class PartQueue<R> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PartQueue.class);
   private static final Executor POOL = newPool();
 
-  /** A key range. Its state is guarded by the queue until {@link #poll} returns it. */
-  static final class Part {
-    private final Supplier<RowCursor> rows;
+  /** Its state is guarded by the queue until {@link #poll} returns it. */
+  public static final class Part<R> {
+    private final Function<Execution, R> task;
     private final Execution worker;
     private boolean started;
     private boolean finished;
-    private ParallelScan.Result result;
+    private R result;
+    private Throwable failure;
 
-    private Part(Supplier<RowCursor> rows, Execution worker) {
-      this.rows = rows;
+    private Part(Function<Execution, R> task, Execution worker) {
+      this.task = task;
       this.worker = worker;
     }
 
-    RowCursor open() {
-      return rows.get();
-    }
-
-    Execution worker() {
+    public Execution worker() {
       return worker;
     }
 
     /** Null if the worker gave up. */
-    ParallelScan.Result result() {
+    public R result() {
       return result;
     }
 
-    void release() {
+    /** Why the worker gave up, or null. */
+    public Throwable failure() {
+      return failure;
+    }
+
+    public void release() {
       result = null;
       worker.memory().close();
     }
@@ -59,19 +59,14 @@ final class PartQueue {
   private final int degree;
   private final Execution execution;
   private final ConnectionMemory memory;
-  private final BiFunction<RowCursor, Execution, ParallelScan.Result> reduce;
-  private final Deque<Part> parts = new ArrayDeque<>();
+  private final Deque<Part<R>> parts = new ArrayDeque<>();
   private int poolTasks;
   private volatile boolean closed;
 
-  PartQueue(
-      int degree,
-      Execution execution,
-      BiFunction<RowCursor, Execution, ParallelScan.Result> reduce) {
+  public PartQueue(int degree, Execution execution) {
     this.degree = degree;
     this.execution = execution;
     this.memory = execution.session().memory();
-    this.reduce = reduce;
     execution.transaction().beginParallelReads();
   }
 
@@ -90,12 +85,12 @@ final class PartQueue {
     return pool;
   }
 
-  synchronized boolean isFull() {
+  public synchronized boolean isFull() {
     return parts.size() >= 2 * degree;
   }
 
-  synchronized void add(Supplier<RowCursor> rows) {
-    parts.add(new Part(rows, execution.fork(() -> closed)));
+  public synchronized void add(Function<Execution, R> task) {
+    parts.add(new Part<>(task, execution.fork(() -> closed)));
     if (poolTasks < degree - 1) {
       poolTasks++;
       POOL.execute(this::work);
@@ -103,9 +98,9 @@ final class PartQueue {
   }
 
   /** Returns the oldest part once it is finished, or null if there is none. */
-  Part poll() {
+  public Part<R> poll() {
     while (true) {
-      Part next;
+      Part<R> next;
       synchronized (this) {
         if (parts.isEmpty() || parts.getFirst().finished) {
           return parts.poll();
@@ -121,19 +116,19 @@ final class PartQueue {
   }
 
   private void work() {
-    for (Part next = claimOrRetire(); next != null; next = claimOrRetire()) {
+    for (Part<R> next = claimOrRetire(); next != null; next = claimOrRetire()) {
       run(next);
     }
   }
 
-  private synchronized Part claimOrRetire() {
-    Part next = claim();
+  private synchronized Part<R> claimOrRetire() {
+    Part<R> next = claim();
     poolTasks -= next == null ? 1 : 0;
     return next;
   }
 
-  private Part claim() {
-    for (Part part : parts) {
+  private Part<R> claim() {
+    for (Part<R> part : parts) {
       if (!part.started && !closed) {
         part.started = true;
         return part;
@@ -142,34 +137,38 @@ final class PartQueue {
     return null;
   }
 
-  private void run(Part part) {
-    ParallelScan.Result result = null;
+  private void run(Part<R> part) {
+    R result = null;
+    Throwable failure = null;
     try {
-      result = StoredRowMemory.reading(memory, () -> reduce.apply(part.open(), part.worker));
+      result = StoredRowMemory.reading(memory, () -> part.task.apply(part.worker));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A real error recurs when the session's thread repeats the part, and is reported there.
       LOG.debug("a worker gave up a part of a scan", e);
+      failure = e;
     } finally {
-      finish(part, result);
+      finish(part, result, failure);
     }
   }
 
-  private synchronized void finish(Part part, ParallelScan.Result result) {
+  private synchronized void finish(Part<R> part, R result, Throwable failure) {
     part.result = result;
+    part.failure = failure;
     part.finished = true;
     notifyAll();
   }
 
   /** The wait is short after KILL, because the worker notices it too. */
-  private void await(Part part) {
+  private void await(Part<R> part) {
     Uninterruptible.waitWhile(() -> part.started && !part.finished, this::wait);
   }
 
   /** Cancels the parts and waits for their workers, which must not outlive the snapshot. */
-  void close() {
+  @Override
+  public void close() {
     synchronized (this) {
       closed = true;
-      for (Part part : parts) {
+      for (Part<R> part : parts) {
         await(part);
         part.release();
       }

@@ -3,17 +3,15 @@ package io.polarj.sql.operator;
 import java.util.List;
 
 /** A physical operator. Immutable; any thread may open it. */
-public interface PlanNode {
+public interface PlanNode extends Operator {
   RowSource open(Execution execution);
 
-  /** The description that EXPLAIN prints. */
-  String label();
-
+  @Override
   default List<PlanNode> inputs() {
     return List.of();
   }
 
-  /** The planner's estimate of the row count. */
+  @Override
   default double estimatedRows() {
     return inputs().isEmpty() ? 1 : inputs().get(0).estimatedRows();
   }

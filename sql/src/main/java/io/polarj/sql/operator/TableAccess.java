@@ -1,5 +1,6 @@
 package io.polarj.sql.operator;
 
+import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
@@ -115,6 +116,15 @@ public record TableAccess(
 
   /** An UPDATE skips the rows that it has written since {@code opened}. */
   Scan scan(Execution execution, Object[] outer, Savepoint opened) {
+    countScan(execution);
+    KeyRanges ranges =
+        keys == null
+            ? KeyRanges.of(List.of(KeyRange.ALL), false)
+            : keys.open(outer, execution, reverse, probe(execution, outer));
+    return new Scan(execution, outer, ranges, reverse, opened);
+  }
+
+  private void countScan(Execution execution) {
     execution.count(
         type == AccessType.SCAN ? StatusCounter.SELECT_SCAN : StatusCounter.HANDLER_READ_KEY);
     if (tableScan) {
@@ -123,11 +133,28 @@ public record TableAccess(
     if (type == AccessType.RANGE) {
       execution.count(StatusCounter.SELECT_RANGE);
     }
-    KeyRanges ranges =
-        keys == null
-            ? KeyRanges.of(List.of(KeyRange.ALL), false)
-            : keys.open(outer, execution, reverse, probe(execution, outer));
-    return new Scan(execution, outer, ranges, reverse, opened);
+  }
+
+  /** Reads columns of at least the rows in the ranges, which are of the primary key. */
+  public ColumnScan scanColumns(Execution execution, int[] columns) {
+    countScan(execution);
+    List<KeyRange> ranges =
+        keys == null ? List.of(KeyRange.ALL) : keys.ranges(Execution.NO_ROW, execution);
+    return source(execution, Execution.NO_ROW)
+        .scanColumns(execution.transaction(), ranges, columns);
+  }
+
+  /** Accounts for the rows of a part of such a scan. */
+  public void countScanned(Execution execution, int rows) {
+    execution.count(StatusCounter.POLARJ_ROWS_EXAMINED, rows);
+    execution.count(rowCounter(), rows);
+    countFetched(execution, rows);
+  }
+
+  private StatusCounter rowCounter() {
+    return type == AccessType.SCAN && index.primary()
+        ? StatusCounter.HANDLER_READ_RND_NEXT
+        : StatusCounter.HANDLER_READ_NEXT;
   }
 
   Savepoint savepoint(Execution execution) {
@@ -369,10 +396,7 @@ public record TableAccess(
         }
         rowsOfCursor++;
         execution.tick();
-        execution.count(
-            type == AccessType.SCAN && index.primary()
-                ? StatusCounter.HANDLER_READ_RND_NEXT
-                : StatusCounter.HANDLER_READ_NEXT);
+        execution.count(rowCounter());
         // Locks that were taken for later rows must not be released with this one.
         Object[] values =
             read(row, outer, execution, cursor.readsAhead() ? locks(execution) : locks);

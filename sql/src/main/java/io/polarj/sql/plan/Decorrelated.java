@@ -4,6 +4,7 @@ import io.polarj.sql.plan.analysis.Conditions;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.join.EqualityKey;
+import io.polarj.sql.plan.rewrite.Correlation;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import io.polarj.sql.plan.rewrite.SubQueryBody;
 import java.util.ArrayList;
@@ -13,11 +14,8 @@ import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rex.RexCorrelVariable;
-import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -28,16 +26,6 @@ import org.apache.calcite.util.ImmutableBitSet;
  * of a key is an expression over the outer row, and its right side is a field of {@code rel}.
  */
 record Decorrelated(RelNode rel, List<EqualityKey> keys) {
-  private static final RexShuttle ONTO_ROW =
-      new RexShuttle() {
-        @Override
-        public RexNode visitFieldAccess(RexFieldAccess access) {
-          return access.getReferenceExpr() instanceof RexCorrelVariable
-              ? new RexInputRef(access.getField().getIndex(), access.getType())
-              : access;
-        }
-      };
-
   /**
    * Returns null if the subquery cannot be decorrelated. {@code outer} holds the correlation
    * variables of enclosing queries.
@@ -72,7 +60,7 @@ record Decorrelated(RelNode rel, List<EqualityKey> keys) {
         return null;
       }
       RexNode field = new RexInputRef(projects.size(), key.right().getType());
-      keys.add(key.withSides(key.left().accept(ONTO_ROW), field));
+      keys.add(key.withSides(Correlation.ontoRow(key.left()), field));
       projects.add(key.right());
     }
     projects.addAll(values);

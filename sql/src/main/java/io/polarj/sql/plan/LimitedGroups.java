@@ -1,6 +1,5 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
 import io.polarj.sql.operator.aggregate.OrderedAggregateNode;
@@ -15,19 +14,14 @@ import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.analysis.UniqueKeys;
+import io.polarj.sql.plan.estimate.DistinctValues;
 import io.polarj.sql.plan.estimate.Planned;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Join;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans a GROUP BY or DISTINCT of which only the first groups are read. Single-use. */
@@ -61,7 +55,10 @@ final class LimitedGroups {
     if (groupsRead >= all.rows() || order == null || !Subtree.allowsChoice(aggregate.getInput())) {
       return null;
     }
-    double counted = rowsAreGroups ? all.rows() : distinctKeys();
+    double counted =
+        rowsAreGroups
+            ? all.rows()
+            : DistinctValues.of(aggregate.getInput(), keys, planner.context());
     double groups = counted > 0 ? Math.min(all.rows(), counted) : guessedGroups;
     if (groupsRead >= groups) {
       return null;
@@ -134,39 +131,5 @@ final class LimitedGroups {
     RowOrder sorted = Orders.rowOrder(aggregate.getInput().getRowType(), order);
     return new SegmentedAggregateNode(
         input, sorted, hash.groupFields(), hash.orders(), hash.calls(), groups);
-  }
-
-  /** The product of the keys' distinct values, or 0 if one of them is unknown. */
-  private double distinctKeys() {
-    double product = 1;
-    for (int key : keys) {
-      product *= distinctValues(aggregate.getInput(), key);
-    }
-    return product;
-  }
-
-  private double distinctValues(RelNode rel, int field) {
-    return switch (rel) {
-      case Filter filter -> distinctValues(filter.getInput(), field);
-      case Project project when project.getProjects().get(field) instanceof RexInputRef ref ->
-          distinctValues(project.getInput(), ref.getIndex());
-      case Join join -> {
-        int leftWidth = join.getLeft().getRowType().getFieldCount();
-        yield field < leftWidth
-            ? distinctValues(join.getLeft(), field)
-            : distinctValues(join.getRight(), field - leftWidth);
-      }
-      case TableScan scan -> {
-        PolarTable table = scan.getTable().unwrap(PolarTable.class);
-        yield table.virtual()
-            ? 0
-            : planner
-                .context()
-                .estimates(table.def())
-                .distinct(ImmutableBitSet.of(field))
-                .orElse(0);
-      }
-      default -> 0;
-    };
   }
 }

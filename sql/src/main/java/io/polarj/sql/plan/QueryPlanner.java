@@ -22,6 +22,7 @@ import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.batch.BatchChoice;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
@@ -52,6 +53,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans one query level. Single-use. */
 public final class QueryPlanner extends LevelPlanner {
+  private final BatchChoice batches = new BatchChoice(this, this::byRows);
+
   private QueryPlanner(PlanContext context, Set<Integer> outer, boolean handle) {
     super(context, outer, handle);
   }
@@ -118,6 +121,10 @@ public final class QueryPlanner extends LevelPlanner {
 
   @Override
   public Planned plan(RelNode rel, Request request) {
+    return batches.plan(rel, request);
+  }
+
+  private Planned byRows(RelNode rel, Request request) {
     context().step();
     return switch (rel) {
       case Filter filter -> filter(filter, request);

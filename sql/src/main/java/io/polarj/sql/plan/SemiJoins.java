@@ -1,7 +1,6 @@
 package io.polarj.sql.plan;
 
 import com.google.common.collect.ImmutableList;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.operator.PlanNode;
@@ -16,7 +15,6 @@ import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import io.polarj.sql.plan.rewrite.SubQueryBody;
-import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -99,23 +97,9 @@ final class SemiJoins {
       keys.add(new EqualityKey(operand, field, ComparisonType.of(operand, field), false));
     }
     return keys.stream().anyMatch(key -> key.left() instanceof RexInputRef)
-            && keys.stream().allMatch(SemiJoins::groupsAsItCompares)
+            && keys.stream().allMatch(EqualityKey::groupsAsItCompares)
         ? new Candidate(subQuery, new Decorrelated(correlation.rel(), keys), forced)
         : null;
-  }
-
-  /** Otherwise an outer row could match two distinct keys, or only one that DISTINCT removed. */
-  private static boolean groupsAsItCompares(EqualityKey key) {
-    ColumnType type = MySqlTypes.columnType(key.right().getType());
-    ComparisonType.Domain domain = key.comparison().domain();
-    return switch (type.kind()) {
-      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> domain == ComparisonType.Domain.EXACT;
-      case DATE, DATETIME -> domain == ComparisonType.Domain.DATETIME;
-      case CHAR, VARCHAR, BINARY, VARBINARY ->
-          domain == ComparisonType.Domain.STRING
-              && key.comparison().collation() == type.collation();
-      default -> false;
-    };
   }
 
   /** Returns null if filtering the outer rows is cheaper. */

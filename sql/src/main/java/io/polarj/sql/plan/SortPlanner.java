@@ -15,7 +15,6 @@ import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -45,7 +44,7 @@ final class SortPlanner {
     ImmutableBitSet keys =
         ImmutableBitSet.of(collations.stream().map(c -> c.getFieldIndex()).toList());
     boolean asAsked = Orders.begins(order, request.order());
-    double limit = limited ? limit(sort) : Double.POSITIVE_INFINITY;
+    double limit = limited ? planner.rowsRead(sort) : Double.POSITIVE_INFINITY;
     double rowsRead = !limited && asAsked && kept.isEmpty() ? request.rowsRead() : limit;
     List<Request.FieldOrder> deciding = UniqueKeys.shorten(sort.getInput(), order);
     Planned input =
@@ -74,22 +73,6 @@ final class SortPlanner {
       planned = new Planned(node, rows, input.cost(), input.ordered() && asAsked);
     }
     return planner.filtered(planned, kept);
-  }
-
-  /** The number of input rows that will be read, if it is known at planning time. */
-  private double limit(Sort sort) {
-    double fetch = peek(sort.fetch, Double.POSITIVE_INFINITY);
-    return fetch + peek(sort.offset, 0);
-  }
-
-  private double peek(RexNode node, double absent) {
-    if (node == null) {
-      return absent;
-    }
-    if (!(node instanceof RexLiteral) && !planner.context().parametersKnown()) {
-      return 100;
-    }
-    return planner.context().values().limit(node, planner.compilation().compile(node));
   }
 
   private Expr constant(RexNode node) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
 /** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
 public final class Warnings {
@@ -133,6 +134,25 @@ public final class Warnings {
       count = outerCount;
       errors = outerErrors;
       inner.forEach(this::add);
+    }
+  }
+
+  /**
+   * Returns the result of work that raised no condition. Otherwise forgets them and returns null.
+   */
+  public <T> T unlessRaised(Supplier<T> work) {
+    int countBefore = count;
+    int errorsBefore = errors;
+    int entriesBefore = entries.size();
+    long bytesBefore = memory.bytes();
+    try {
+      T result = work.get();
+      return count == countBefore ? result : null;
+    } finally {
+      count = countBefore;
+      errors = errorsBefore;
+      entries.subList(entriesBefore, entries.size()).clear();
+      memory.resize(bytesBefore);
     }
   }
 

@@ -3,6 +3,7 @@ package io.polarj.sql.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.schema.IndexStructure;
+import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,15 @@ class StatementCorpusTest {
   private static final Pattern STORAGE_FILES =
       Pattern.compile(
           "alter-in-place|bulk|changes|foreign-keys|full-text|online|prefixes|row-writes|transactions");
+
+  private static final Pattern QUERY_FILES = Pattern.compile("aggregat|group|joins|subquer");
+
+  /** A reason for which an answer may differ from the recorded one. */
+  private interface Allowance {
+    Allowance NONE = (_, _, _) -> false;
+
+    boolean allows(String sql, List<String> answer, List<String> expected);
+  }
 
   @TempDir static Path directory;
   private static ServerFixture server;
@@ -77,6 +87,28 @@ class StatementCorpusTest {
         .onClose(lsm::close);
   }
 
+  /** Outside a campaign, and without a selection of files, only those that are about queries. */
+  @TestFactory
+  Stream<DynamicTest> batchesGiveTheSameAnswers(@TempDir Path other) throws IOException {
+    boolean all =
+        Boolean.getBoolean("polarj.campaign") || System.getProperty("polarj.corpus") != null;
+    ServerFixture batches = ServerFixture.start(other);
+    batches.define("polarj_batch_execution", BatchMode.FORCED);
+    return Corpus.files().stream()
+        .filter(file -> all || QUERY_FILES.matcher(file.getFileName().toString()).find())
+        .map(file ->
+            DynamicTest.dynamicTest(
+                file.getFileName() + " on batches",
+                () ->
+                    compare(
+                        batches.port(),
+                        StatementCorpusTest::followsFromPlan,
+                        file,
+                        false,
+                        line -> line)))
+        .onClose(batches::close);
+  }
+
   /** For a new cluster in any storage mode, whose primary listens on that port of this host. */
   @EnabledIfSystemProperty(named = "polarj.corpus.port", matches = "\\d+")
   @TestFactory
@@ -88,11 +120,7 @@ class StatementCorpusTest {
                 file.getFileName() + " on port " + port,
                 () ->
                     compare(
-                        port,
-                        IndexStructure.BTREE,
-                        file,
-                        false,
-                        StatementCorpusTest::withoutServerId)));
+                        port, Allowance.NONE, file, false, StatementCorpusTest::withoutServerId)));
   }
 
   /** {@code normalize} applies to the lines of both the expected and the actual answers. */
@@ -100,24 +128,22 @@ class StatementCorpusTest {
       ServerFixture server, Path file, boolean prepared, UnaryOperator<String> normalize)
       throws Exception {
     server.define("polarj_work_memory", prepared ? 0L : 1L << 28);
-    compare(server.port(), server.structure(), file, prepared, normalize);
+    Allowance allowance =
+        server.structure() == IndexStructure.LSM
+            ? StatementCorpusTest::followsFromEngine
+            : Allowance.NONE;
+    compare(server.port(), allowance, file, prepared, normalize);
   }
 
   private static void compare(
-      int port,
-      IndexStructure structure,
-      Path file,
-      boolean prepared,
-      UnaryOperator<String> normalize)
+      int port, Allowance allowance, Path file, boolean prepared, UnaryOperator<String> normalize)
       throws Exception {
     List<String> wrong = new ArrayList<>();
     try (Answers answers = Corpus.connect(port, file, prepared)) {
       for (Example example : Example.read(Files.readAllLines(file))) {
         List<String> answer = answers.to(example).stream().map(normalize).toList();
         List<String> expected = example.expected().stream().map(normalize).toList();
-        if (!answer.equals(expected)
-            && !(structure == IndexStructure.LSM
-                && followsFromEngine(example.sql(), answer, expected))) {
+        if (!answer.equals(expected) && !allowance.allows(example.sql(), answer, expected)) {
           wrong.add(example.mismatch(file, expected, answer));
         }
       }
@@ -127,10 +153,20 @@ class StatementCorpusTest {
 
   /** The engines differ in sizes, and in costs, which decide the order of unordered rows. */
   private static boolean followsFromEngine(String sql, List<String> answer, List<String> expected) {
-    String upper = sql.toUpperCase(Locale.ROOT);
-    return upper.contains("DATA_LENGTH")
-        || (!upper.contains("ORDER BY")
-            && answer.stream().sorted().toList().equals(expected.stream().sorted().toList()));
+    return sql.toUpperCase(Locale.ROOT).contains("DATA_LENGTH")
+        || differsOnlyInOrder(sql, answer, expected);
+  }
+
+  /** Some statements show the plan, or count the rows that it reads. */
+  private static boolean followsFromPlan(String sql, List<String> answer, List<String> expected) {
+    return sql.toUpperCase(Locale.ROOT).matches("(?s)(EXPLAIN|DESC).*SELECT.*|.*HANDLER_READ.*")
+        || differsOnlyInOrder(sql, answer, expected);
+  }
+
+  private static boolean differsOnlyInOrder(
+      String sql, List<String> answer, List<String> expected) {
+    return !sql.toUpperCase(Locale.ROOT).contains("ORDER BY")
+        && answer.stream().sorted().toList().equals(expected.stream().sorted().toList());
   }
 
   /** SHOW EVENTS has the server's ID after an event's status, and each cluster has its own. */

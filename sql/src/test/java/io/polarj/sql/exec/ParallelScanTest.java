@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.memory.MemoryPool;
+import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class ParallelScanTest {
   @BeforeAll
   static void start() throws IOException, SQLException {
     server = ServerFixture.start(directory, POOL, SpillSpace.inSystemDirectory());
+    server.define("polarj_batch_execution", BatchMode.OFF);
     try (SqlClient setup = new SqlClient(server)) {
       setup.run("CREATE TABLE d (n INT PRIMARY KEY, m INT)");
       setup.run(

@@ -15,8 +15,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random queries over integers return the same rows as in H2. */
 class RandomQueriesTest {
@@ -148,13 +149,15 @@ class RandomQueriesTest {
     return "SELECT " + distinct + list + " FROM " + from + where + limit;
   }
 
-  @Test
-  void sameRowsAsH2(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"OFF", "FORCED"})
+  void sameRowsAsH2(String batches, @TempDir Path directory) throws Exception {
     try (Engine engine =
             StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
         Connection h2 = DriverManager.getConnection("jdbc:h2:mem:random;MODE=MySQL");
         Statement statement = h2.createStatement()) {
       SqlFixture db = new SqlFixture(engine);
+      db.run("SET polarj_batch_execution = " + batches);
       load(db, statement);
       for (int i = 0; i < QUERIES; i++) {
         String query = query();

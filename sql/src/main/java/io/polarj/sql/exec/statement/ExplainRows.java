@@ -3,6 +3,10 @@ package io.polarj.sql.exec.statement;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.batch.BatchNode;
+import io.polarj.sql.batch.BatchScan;
+import io.polarj.sql.batch.BatchedRows;
+import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.exec.ddl.StorageSizes;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.ConstantFilterNode;
@@ -15,6 +19,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.TableAccess;
+import io.polarj.sql.operator.ValuesNode;
 import io.polarj.sql.operator.VirtualScanNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
 import io.polarj.sql.operator.join.DependentJoinNode;
@@ -133,6 +138,7 @@ final class ExplainRows {
   private void tables(PlanNode node, boolean sorted) {
     switch (node) {
       case ScanNode scan -> access(scan.access(), sorted);
+      case BatchNode batches -> batches(batches.root(), sorted);
       case LooseScanNode scan -> access(scan.access(), sorted);
       case FirstRowsNode ends when ends.inputs().stream().allMatch(ExplainRows::hasNoFilter) ->
           row(null, null, "Select tables optimized away");
@@ -169,6 +175,18 @@ final class ExplainRows {
       case VirtualScanNode virtual ->
           row(virtual.table(), virtual.names().isEmpty() ? "ALL" : "ref", null);
       default -> node.inputs().forEach(input -> tables(input, sorted || node instanceof SortNode));
+    }
+  }
+
+  private void batches(BatchOperator operator, boolean sorted) {
+    switch (operator) {
+      case BatchScan scan -> {
+        access(scan.access(), sorted);
+        addExtra(block, block.rows.size() - 1, "Using batches");
+      }
+      case BatchedRows rows when rows.plan() instanceof ValuesNode -> {} // The value of a subquery.
+      case BatchedRows rows -> nested(rows.plan(), sorted);
+      default -> operator.inputs().forEach(input -> batches(input, sorted));
     }
   }
 

@@ -5,6 +5,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
@@ -112,11 +113,11 @@ public final class Explanation {
     return explanation.tree.toString();
   }
 
-  private void tree(PlanNode node, int depth) {
+  private void tree(Operator node, int depth) {
     tree.append("    ".repeat(depth)).append("-> ").append(node.label());
     tree.append("  (rows=").append(Math.max(1, Math.round(node.estimatedRows()))).append(")");
-    tree.append(node instanceof MeasuredNode measured ? " " + measured.measurements() : "")
-        .append("\n");
-    node.inputs().forEach(input -> tree(input, depth + 1));
+    String measurements = node.measurements();
+    tree.append(measurements.isEmpty() ? "" : " " + measurements).append("\n");
+    node.shownInputs().forEach(input -> tree(input, depth + 1));
   }
 }

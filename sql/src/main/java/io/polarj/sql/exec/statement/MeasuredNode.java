@@ -1,14 +1,19 @@
 package io.polarj.sql.exec.statement;
 
+import io.polarj.sql.batch.pipeline.BatchProfile;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 
 /** Counts and times the rows of an operator, for one run of EXPLAIN ANALYZE. */
 final class MeasuredNode implements PlanNode {
+  private static final Set<Class<?>> MEASURED_TYPES =
+      Set.of(PlanNode.class, List.class, BatchProfile.class);
+
   private final PlanNode node;
   private long loops;
   private long rows;
@@ -29,7 +34,7 @@ final class MeasuredNode implements PlanNode {
       for (int i = 0; i < values.length; i++) {
         types[i] = components[i].getType();
         Object value = components[i].getAccessor().invoke(node);
-        values[i] = types[i] == PlanNode.class || types[i] == List.class ? measured(value) : value;
+        values[i] = MEASURED_TYPES.contains(types[i]) ? measured(value) : value;
       }
       return node.getClass().getConstructor(types).newInstance(values);
     } catch (ReflectiveOperationException e) {
@@ -40,6 +45,7 @@ final class MeasuredNode implements PlanNode {
   private static Object measured(Object component) {
     return switch (component) {
       case PlanNode input -> new MeasuredNode(input);
+      case BatchProfile _ -> new BatchProfile();
       case List<?> list -> list.stream().map(MeasuredNode::measured).toList();
       case null, default -> component;
     };
@@ -77,17 +83,20 @@ final class MeasuredNode implements PlanNode {
     firstRowNanos += beforeFirstRow ? elapsed : 0;
   }
 
-  /** Milliseconds to the first and last row, and the row count, as averages per loop. */
-  String measurements() {
+  @Override
+  public String measurements() {
     return loops == 0
-        ? "(never executed)"
-        : String.format(
-            Locale.ROOT,
-            "(actual time=%.3f..%.3f rows=%d loops=%d)",
+        ? NEVER_EXECUTED
+        : Operator.measurements(
             firstRowNanos / 1e6 / loops,
             totalNanos / 1e6 / loops,
             Math.round((double) rows / loops),
             loops);
+  }
+
+  @Override
+  public List<? extends Operator> shownInputs() {
+    return node.shownInputs();
   }
 
   @Override

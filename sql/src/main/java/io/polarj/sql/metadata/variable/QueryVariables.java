@@ -27,7 +27,17 @@ public final class QueryVariables {
       implemented("polarj_as_of_timestamp", VariableScope.SESSION, VariableTypes.TEXT, "")
           .inPlanKey();
 
-  static final List<SystemVariable<?>> ALL = List.of(WORK_MEMORY, PARALLEL_DEGREE, AS_OF_TIMESTAMP);
+  public static final SystemVariable<BatchMode> BATCH_EXECUTION =
+      implemented(
+              "polarj_batch_execution",
+              BOTH,
+              VariableTypes.oneOf(List.of(BatchMode.values())),
+              BatchMode.ON)
+          .newName()
+          .inPlanKey();
+
+  static final List<SystemVariable<?>> ALL =
+      List.of(WORK_MEMORY, PARALLEL_DEGREE, BATCH_EXECUTION, AS_OF_TIMESTAMP);
 
   private QueryVariables() {}
 }

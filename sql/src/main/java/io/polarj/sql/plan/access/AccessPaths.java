@@ -211,6 +211,12 @@ public final class AccessPaths {
     return known.isEmpty() ? search(conditions).orElse(best) : best;
   }
 
+  /** The ranges of the primary key that the conditions allow, which may be the whole table. */
+  AccessPath clustered(List<RexNode> conditions) {
+    Goal goal = goal(conditions, ImmutableBitSet.of(), ImmutableBitSet.of(), List.of());
+    return path(new IndexRanges(new KeyLayout(def, def.primary()), goal.plainTerms(), 0), goal);
+  }
+
   /**
    * A scan that LIMIT ends is cheap only if the matching rows are spread evenly, but in a queue
    * they follow all finished ones. A lookup that ends as early has no such risk.

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -155,6 +157,31 @@ public abstract class LevelPlanner {
         : context
             .queryCost()
             .stopsEarly(planned, AccessPaths.total(path, request.order(), request.rowsRead()));
+  }
+
+  /** Plans a stored table by its primary key. The cost is the number of rows that are read. */
+  public Planned clusteredScan(TableScan scan, List<RexNode> conditions) {
+    TableDef def = scan.getTable().unwrapOrThrow(PolarTable.class).def();
+    AccessPaths paths = new AccessPaths(scan, 0, context, compilation);
+    AccessPath path = paths.clustered(conditions);
+    RequiredFields none = RequiredFields.evaluated(ImmutableBitSet.of());
+    TableAccess access = access(def, paths, path, 0, def.columns().size(), none, !path.keyed());
+    return new Planned(new ScanNode(access), path.rows(), path.scanned(), false);
+  }
+
+  /** The number of input rows that a LIMIT and its OFFSET read, if it is known at planning time. */
+  public double rowsRead(Sort sort) {
+    return peek(sort.fetch, Double.POSITIVE_INFINITY) + peek(sort.offset, 0);
+  }
+
+  private double peek(@Nullable RexNode node, double absent) {
+    if (node == null) {
+      return absent;
+    }
+    if (!(node instanceof RexLiteral) && !context.parametersKnown()) {
+      return 100;
+    }
+    return context.values().limit(node, compilation.compile(node));
   }
 
   public ImmutableBitSet neededColumns(

@@ -12,6 +12,8 @@ import io.polarj.sql.bind.validate.AsOf;
 import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.metadata.variable.BatchMode;
+import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.operator.VirtualRows;
@@ -36,6 +38,9 @@ public final class PlanContext {
   /** No range of a smaller table makes a statement a report. */
   private static final double LARGE_TABLE_ROWS = 10_000;
 
+  /** A batch plan repeats the planning of its parts, which nesting would multiply. */
+  private static final int MAX_BATCH_PLANS = 64;
+
   private record ColumnOf(long table, int column) {}
 
   private record Narrowing(RelNode subQuery, List<RexNode> conditions) {}
@@ -58,6 +63,7 @@ public final class PlanContext {
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
+  private int batchPlans;
   private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
   private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
   private final Map<Narrowing, RelNode> narrowedSubQueries = new HashMap<>();
@@ -256,6 +262,17 @@ public final class PlanContext {
   /** Whether the statement can change the table while a subquery is still probing it. */
   public boolean mayChange(PolarTable table) {
     return locking.mayChange(table, engine.catalog());
+  }
+
+  /** OFF for a statement that changes rows, or that has used up its comparisons of plans. */
+  public BatchMode batchMode() {
+    return batchPlans < MAX_BATCH_PLANS && locking.isQuery()
+        ? peek.session().variable(QueryVariables.BATCH_EXECUTION)
+        : BatchMode.OFF;
+  }
+
+  public void countBatchPlan() {
+    batchPlans++;
   }
 
   public int newSlot() {

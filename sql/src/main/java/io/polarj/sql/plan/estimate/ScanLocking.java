@@ -31,6 +31,7 @@ public final class ScanLocking {
   private final ReadLocking locking;
   private final boolean locksReads;
   private final boolean updates;
+  private final boolean query;
   private final PolarTable written;
 
   public ScanLocking(BoundStatement statement, ReadLocking locking) {
@@ -55,6 +56,7 @@ public final class ScanLocking {
         };
     locksReads = shared && locking.statements() != ReadLocking.Statements.NONE;
     updates = statement instanceof BoundUpdate;
+    query = statement instanceof BoundQuery;
     written =
         switch (statement) {
           case BoundInsert insert -> insert.table();
@@ -92,6 +94,10 @@ public final class ScanLocking {
       return lock == LockMode.EXCLUSIVE ? new ReadMode(lock, clause.onConflict()) : clause;
     }
     return locksReads ? new ReadMode(lock, LockWait.WAIT) : ReadMode.SNAPSHOT;
+  }
+
+  boolean isQuery() {
+    return query;
   }
 
   /** Whether the statement's reads lock without a locking clause. */

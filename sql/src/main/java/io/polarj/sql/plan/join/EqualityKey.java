@@ -1,11 +1,13 @@
 package io.polarj.sql.plan.join;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.session.spill.HashKey;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -54,6 +56,22 @@ public record EqualityKey(
     return nullSafe
         ? (row, context) -> Objects.requireNonNullElse(value.eval(row, context), NULL)
         : value;
+  }
+
+  /**
+   * Whether GROUP BY equates the same values of the right side as this comparison. Otherwise a left
+   * value could match two groups, or only a value that its group does not show.
+   */
+  public boolean groupsAsItCompares() {
+    ColumnType type = MySqlTypes.columnType(right.getType());
+    ComparisonType.Domain domain = comparison.domain();
+    return switch (type.kind()) {
+      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> domain == ComparisonType.Domain.EXACT;
+      case DATE, DATETIME -> domain == ComparisonType.Domain.DATETIME;
+      case CHAR, VARCHAR, BINARY, VARBINARY ->
+          domain == ComparisonType.Domain.STRING && comparison.collation() == type.collation();
+      default -> false;
+    };
   }
 
   public ValueOrder order() {

@@ -18,12 +18,14 @@ import org.apache.calcite.util.ImmutableBitSet;
  * Estimates the selectivity of a join from the distinct values of its key columns. It assumes that
  * every key of the side with fewer distinct keys occurs on the other side.
  */
-record JoinEstimates(PlanContext context, List<JoinInput> inputs, EqualColumns equalColumns) {
+public record JoinEstimates(
+    PlanContext context, List<JoinInput> inputs, EqualColumns equalColumns) {
   /**
    * The fraction of row pairs that satisfy the conditions between {@code right} and the earlier
    * inputs. Empty unless they have an equality of columns for which statistics exist.
    */
-  OptionalDouble selectivity(List<RexNode> conditions, ImmutableBitSet known, JoinInput right) {
+  public OptionalDouble selectivity(
+      List<RexNode> conditions, ImmutableBitSet known, JoinInput right) {
     Map<Integer, Integer> partners = new HashMap<>();
     List<RexNode> others = new ArrayList<>();
     for (RexNode condition : conditions) {

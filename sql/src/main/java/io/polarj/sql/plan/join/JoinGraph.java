@@ -32,7 +32,7 @@ import org.apache.calcite.util.ImmutableBitSet;
  * order. The optional side of an outer join is a single input, which must follow the inputs that
  * its ON conditions read. Sets of inputs are sets of positions in the list.
  */
-final class JoinGraph {
+public final class JoinGraph {
   private final Compilation compilation;
   private final RelDataType row;
   private final List<JoinInput> inputs = new ArrayList<>();
@@ -47,7 +47,7 @@ final class JoinGraph {
   private final List<RexNode> afterJoin = new ArrayList<>();
   private final EqualColumns equalColumns;
 
-  JoinGraph(Compilation compilation, Join join, List<RexNode> where) {
+  public JoinGraph(Compilation compilation, Join join, List<RexNode> where) {
     this.compilation = compilation;
     this.row = join.getRowType();
     List<RexNode> conditions = new ArrayList<>(where);
@@ -212,32 +212,37 @@ final class JoinGraph {
     return larger.equals(set) ? set : withPredecessors(larger);
   }
 
-  List<JoinInput> inputs() {
+  public List<JoinInput> inputs() {
     return inputs;
   }
 
-  EqualColumns equalColumns() {
+  public EqualColumns equalColumns() {
     return equalColumns;
   }
 
   /** The conditions that are evaluated on complete rows: volatile, correlated or constant ones. */
-  List<RexNode> afterJoin() {
+  public List<RexNode> afterJoin() {
     return afterJoin;
   }
 
   ImmutableBitSet fieldsOfConditions() {
-    List<RexNode> all = new ArrayList<>(concat(placed, afterJoin));
-    inputs.stream().filter(JoinInput::optional).forEach(input -> all.addAll(input.on()));
-    return References.fields(all, compilation.outer());
+    return References.fields(conditions(), compilation.outer());
   }
 
-  ImmutableBitSet fields(ImmutableBitSet set) {
+  /** All conditions, including those of outer joins. */
+  public List<RexNode> conditions() {
+    List<RexNode> all = new ArrayList<>(concat(placed, afterJoin));
+    inputs.stream().filter(JoinInput::optional).forEach(input -> all.addAll(input.on()));
+    return all;
+  }
+
+  public ImmutableBitSet fields(ImmutableBitSet set) {
     ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
     set.forEachInt(input -> fields.addAll(inputs.get(input).fields()));
     return fields.build();
   }
 
-  boolean mayFollow(ImmutableBitSet joined, int input) {
+  public boolean mayFollow(ImmutableBitSet joined, int input) {
     return !joined.get(input) && joined.contains(predecessors.get(input));
   }
 
@@ -255,7 +260,7 @@ final class JoinGraph {
   }
 
   /** The conditions, other than ON, that can be evaluated once the input has been joined. */
-  List<RexNode> newConditions(ImmutableBitSet joined, int input) {
+  public List<RexNode> newConditions(ImmutableBitSet joined, int input) {
     ImmutableBitSet after = joined.set(input);
     List<RexNode> conditions = new ArrayList<>();
     for (int i = 0; i < placed.size(); i++) {

@@ -24,16 +24,16 @@ import org.apache.calcite.util.ImmutableBitSet;
  *
  * @param on the ON conditions of the optional side of an outer join; null for any other input
  */
-record JoinInput(RelNode rel, int offset, List<RexNode> on) {
+public record JoinInput(RelNode rel, int offset, List<RexNode> on) {
   int width() {
     return rel.getRowType().getFieldCount();
   }
 
-  ImmutableBitSet fields() {
+  public ImmutableBitSet fields() {
     return ImmutableBitSet.range(offset, offset + width());
   }
 
-  boolean optional() {
+  public boolean optional() {
     return on != null;
   }
 
@@ -103,7 +103,7 @@ record JoinInput(RelNode rel, int offset, List<RexNode> on) {
   }
 
   /** The hints of the input's tables. */
-  Stream<TableHints> hints() {
+  public Stream<TableHints> hints() {
     return Subtree.tables(rel).map(table -> table.modifiers().hints());
   }
 }

@@ -7,6 +7,8 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCorrelVariable;
+import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -21,6 +23,19 @@ public final class Correlation extends RexShuttle {
     this.rex = cluster.getRexBuilder();
     this.id = cluster.createCorrel();
     this.outerField = outerField;
+  }
+
+  /** The inverse: turns the fields of correlation variables into those of the row itself. */
+  public static RexNode ontoRow(RexNode node) {
+    return node.accept(
+        new RexShuttle() {
+          @Override
+          public RexNode visitFieldAccess(RexFieldAccess access) {
+            return access.getReferenceExpr() instanceof RexCorrelVariable
+                ? new RexInputRef(access.getField().getIndex(), access.getType())
+                : access;
+          }
+        });
   }
 
   public int variable() {

@@ -32,6 +32,10 @@ public final class Reservation {
     }
   }
 
+  public long bytes() {
+    return bytes;
+  }
+
   public void shrink(long less) {
     memory.release(less);
     bytes -= less;

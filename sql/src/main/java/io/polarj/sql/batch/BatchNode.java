@@ -1,0 +1,127 @@
+package io.polarj.sql.batch;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.batch.pipeline.BatchOperator;
+import io.polarj.sql.batch.pipeline.BatchProfile;
+import io.polarj.sql.batch.pipeline.BatchRun;
+import io.polarj.sql.batch.vector.Abandoned;
+import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.NeedsSessionThread;
+import io.polarj.sql.operator.Operator;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.session.monitor.StatusCounter;
+import io.polarj.sql.session.spill.Reservation;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes a part of a query on batches, and returns the result as rows.
+ *
+ * <p>The batch operators finish before the first row is returned, and have no side effects. They
+ * never spill, warn or report an error of an expression. In these cases they are abandoned and the
+ * row plan runs instead, so that only the row operators need rules for them.
+ *
+ * @param fields the fields that the consumer reads
+ * @param constants see {@link BatchRun}
+ */
+@NullMarked
+public record BatchNode(
+    BatchOperator root,
+    int width,
+    int[] fields,
+    List<Expr> constants,
+    PlanNode rows,
+    BatchProfile profile)
+    implements PlanNode {
+  private static final Logger LOG = LoggerFactory.getLogger(BatchNode.class);
+
+  @Override
+  public RowSource open(Execution execution) {
+    if (!execution.allowsBatches()) {
+      return rows.open(execution);
+    }
+    execution.count(StatusCounter.POLARJ_BATCH_RUNS);
+    try {
+      return run(execution);
+    } catch (Abandoned | NeedsSessionThread | SqlException | EngineException.NotSupported e) {
+      // An error of the query recurs in the row plan, which reports it.
+      execution.session().checkInterrupted();
+      LOG.debug("batch execution was abandoned", e);
+      profile.abandoned(String.valueOf(e.getMessage()));
+      execution.count(StatusCounter.POLARJ_BATCH_FALLBACKS);
+      execution.forbidBatches();
+      return rows.open(execution);
+    }
+  }
+
+  private RowSource run(Execution execution) {
+    Reservation memory = execution.memory().newReservation();
+    try {
+      Batch result = execution.session().warnings().unlessRaised(() -> compute(execution, memory));
+      if (result == null) {
+        throw new Abandoned("a warning");
+      }
+      return new Rows(result, execution, memory);
+    } catch (RuntimeException e) {
+      memory.release();
+      throw e;
+    }
+  }
+
+  private Batch compute(Execution execution, Reservation memory) {
+    Batch result;
+    try (BatchRun run = new BatchRun(execution, constants, profile)) {
+      result = run.collect(run.open(root, List.of()), width, fields);
+    }
+    return result.kept(fields, memory);
+  }
+
+  private final class Rows implements RowSource {
+    private final Batch batch;
+    private final Execution execution;
+    private final Reservation memory;
+    private int position;
+
+    Rows(Batch batch, Execution execution, Reservation memory) {
+      this.batch = batch;
+      this.execution = execution;
+      this.memory = memory;
+    }
+
+    @Override
+    public @Nullable Object @Nullable [] next() {
+      execution.tick();
+      return position == batch.size() ? null : batch.row(position++, fields);
+    }
+
+    @Override
+    public void close() {
+      memory.release();
+    }
+  }
+
+  @Override
+  public String label() {
+    String reason = profile.abandoned();
+    return reason == null ? "Batch execution" : "Batch execution, repeated by rows: " + reason;
+  }
+
+  @Override
+  public List<PlanNode> inputs() {
+    return List.of(rows);
+  }
+
+  @Override
+  public List<Operator> shownInputs() {
+    return profile.abandoned() == null
+        ? List.of(profile.view(root))
+        : List.of(profile.view(root), rows);
+  }
+}

@@ -1,0 +1,67 @@
+package io.polarj.sql.batch;
+
+import io.polarj.sql.batch.kernel.Kernel;
+import io.polarj.sql.batch.pipeline.BatchOperator;
+import io.polarj.sql.batch.pipeline.BatchRun;
+import io.polarj.sql.batch.pipeline.KeyFilter;
+import io.polarj.sql.batch.pipeline.Pipeline;
+import io.polarj.sql.batch.vector.Abandoned;
+import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.spill.Reservation;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A projection. {@code from} holds the input field of each field that is passed through, and -1 for
+ * the others. {@code computed} has the kernels of those that are needed.
+ */
+@NullMarked
+public record BatchProject(BatchOperator input, int[] from, Map<Integer, Kernel> computed)
+    implements BatchOperator {
+  @Override
+  public Pipeline open(BatchRun run, List<KeyFilter> filters) {
+    List<KeyFilter> below =
+        filters.stream()
+            .filter(filter -> from[filter.field()] >= 0)
+            .map(filter -> filter.on(from[filter.field()]))
+            .toList();
+    return run.open(input, below).then(this::project);
+  }
+
+  private void project(Batch batch, Execution worker, Consumer<Batch> out) {
+    Reservation memory = worker.memory().newReservation();
+    Abandoned.unlessReserved(memory, (long) Long.BYTES * batch.size() * computed.size());
+    Vector[] results = new Vector[from.length];
+    computed.forEach((field, kernel) -> results[field] = kernel.eval(batch, worker));
+    out.accept(
+        new Batch(
+            batch.size(),
+            from.length,
+            field -> from[field] >= 0 ? batch.field(from[field]) : results[field]));
+    memory.release();
+  }
+
+  @Override
+  public boolean onlyMovesFields() {
+    return computed.isEmpty();
+  }
+
+  @Override
+  public String label() {
+    return "Project";
+  }
+
+  @Override
+  public List<BatchOperator> inputs() {
+    return List.of(input);
+  }
+
+  @Override
+  public double estimatedRows() {
+    return input.estimatedRows();
+  }
+}

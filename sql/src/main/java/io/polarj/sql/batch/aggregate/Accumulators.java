@@ -1,0 +1,91 @@
+package io.polarj.sql.batch.aggregate;
+
+import io.polarj.sql.batch.vector.Abandoned;
+import io.polarj.sql.batch.vector.Groups;
+import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.expr.aggregate.Accumulator;
+import io.polarj.sql.expr.aggregate.Aggregation;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.spill.Reservation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Any aggregate with a state of bounded size, by a row accumulator for each group. */
+@NullMarked
+final class Accumulators implements GroupStates {
+  private final Aggregation aggregation;
+  private final boolean firstRowDecides;
+  private final Execution context;
+  private final Reservation memory;
+  private final List<Accumulator> accumulators = new ArrayList<>();
+
+  Accumulators(Aggregation aggregation, boolean firstRowDecides, Execution context) {
+    this.aggregation = aggregation;
+    this.firstRowDecides = firstRowDecides;
+    this.context = context;
+    this.memory = context.memory().newReservation();
+  }
+
+  @Override
+  public Partial reduce(
+      List<Vector> arguments, Groups groups, Execution worker, Reservation partMemory) {
+    if (firstRowDecides) {
+      List<Vector> first =
+          arguments.stream().map(each -> each.take(groups.firstRows()).kept(partMemory)).toList();
+      return into -> add(first, group -> into[group]);
+    }
+    if (!aggregation.mergeable()) {
+      List<Vector> all = arguments.stream().map(each -> each.kept(partMemory)).toList();
+      return into -> add(all, row -> into[groups.ids()[row]]);
+    }
+    Abandoned.unlessReserved(partMemory, aggregation.stateBytes() * groups.count());
+    List<Accumulator> own = Stream.generate(aggregation).limit(groups.count()).toList();
+    add(arguments, row -> own.get(groups.ids()[row]), worker);
+    return into -> {
+      for (int group = 0; group < own.size(); group++) {
+        accumulators.get(into[group]).merge(own.get(group), context);
+      }
+    };
+  }
+
+  void add(List<Vector> arguments, IntUnaryOperator groupOfRow) {
+    add(arguments, row -> accumulators.get(groupOfRow.applyAsInt(row)), context);
+  }
+
+  private static void add(
+      List<Vector> arguments, IntFunction<Accumulator> accumulatorOfRow, Execution context) {
+    @Nullable Object[] values = new Object[arguments.size()];
+    for (int row = 0; row < arguments.getFirst().size(); row++) {
+      for (int i = 0; i < values.length; i++) {
+        values[i] = arguments.get(i).get(row);
+      }
+      accumulatorOfRow.apply(row).add(values, context);
+    }
+  }
+
+  /** The accumulators are reserved when they are created. */
+  @Override
+  public long bytesPerGroup() {
+    return 0;
+  }
+
+  @Override
+  public void resize(int groups) {
+    Abandoned.unlessReserved(memory, aggregation.stateBytes() * (groups - accumulators.size()));
+    while (accumulators.size() < groups) {
+      accumulators.add(aggregation.get());
+    }
+  }
+
+  @Override
+  public Vector results(int groups, Execution resultContext) {
+    return Vectors.of(
+        accumulators.stream().limit(groups).map(each -> each.result(resultContext)).toArray());
+  }
+}

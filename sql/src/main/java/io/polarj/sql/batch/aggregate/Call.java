@@ -1,0 +1,62 @@
+package io.polarj.sql.batch.aggregate;
+
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.batch.pipeline.BatchRun;
+import io.polarj.sql.batch.vector.Form;
+import io.polarj.sql.expr.aggregate.Aggregation;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.NumericTypes;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An aggregate call. {@code aggregation} is its row form, which computes what has no primitive
+ * state.
+ *
+ * @param arguments input fields, which have these types
+ */
+@NullMarked
+public record Call(
+    String name,
+    int[] arguments,
+    List<ColumnType> types,
+    ColumnType result,
+    Aggregation aggregation) {
+  /** Whether another order of the rows can change the result, as it can a sum's last digits. */
+  public boolean dependsOnOrder() {
+    return switch (name) {
+      case "COUNT", "MIN", "MAX", "ANY_VALUE", "BIT_AND", "BIT_OR", "BIT_XOR" -> false;
+      default -> !isSum() || result.kind() != TypeKind.DECIMAL;
+    };
+  }
+
+  private boolean isSum() {
+    return name.equals("SUM") || name.equals("AVG");
+  }
+
+  GroupStates newStates(BatchRun run) {
+    GroupStates states = plainStates(run);
+    return aggregation.distinctTypes().isEmpty() ? states : new DistinctStates(states, types, run);
+  }
+
+  private GroupStates plainStates(BatchRun run) {
+    if (name.equals("COUNT")) {
+      return new Counts();
+    }
+    ColumnType type = types.getFirst();
+    boolean exact =
+        type.kind() == TypeKind.DECIMAL
+            || (MySqlTypes.isInteger(type) && type.kind() != TypeKind.BIT);
+    if (isSum() && exact && result.kind() == TypeKind.DECIMAL) {
+      return new ExactSums(type, name.equals("AVG"), run.newReservation());
+    }
+    if (isSum() && NumericTypes.isApproximate(type)) {
+      return new DoubleSums(name.equals("AVG"));
+    }
+    Accumulators boxed = new Accumulators(aggregation, name.equals("ANY_VALUE"), run.local());
+    return (name.equals("MIN") || name.equals("MAX")) && Form.ofColumn(type) != null
+        ? new Extremes(type, name.equals("MIN") ? -1 : 1, boxed)
+        : boxed;
+  }
+}

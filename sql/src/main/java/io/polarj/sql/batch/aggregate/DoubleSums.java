@@ -1,0 +1,77 @@
+package io.polarj.sql.batch.aggregate;
+
+import io.polarj.sql.batch.vector.Abandoned;
+import io.polarj.sql.batch.vector.Form;
+import io.polarj.sql.batch.vector.Groups;
+import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.spill.Reservation;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** SUM and AVG of floating-point numbers, which are added in the order of their rows. */
+@NullMarked
+final class DoubleSums implements GroupStates {
+  private final boolean average;
+  private long[] counts = {};
+  private double[] sums = {};
+
+  DoubleSums(boolean average) {
+    this.average = average;
+  }
+
+  @Override
+  public Partial reduce(
+      List<Vector> arguments, Groups groups, Execution worker, Reservation memory) {
+    long[] bits = doubles(arguments.getFirst());
+    int[] ids = groups.ids();
+    Abandoned.unlessReserved(memory, (long) (Long.BYTES + Integer.BYTES) * bits.length);
+    return into -> {
+      for (int row = 0; row < bits.length; row++) {
+        if (bits[row] != Vector.NULL) {
+          counts[into[ids[row]]]++;
+          sums[into[ids[row]]] += Double.longBitsToDouble(bits[row]);
+        }
+      }
+    };
+  }
+
+  private static long[] doubles(Vector values) {
+    if (values.form() == Form.Plain.DOUBLE || values.form() == Form.Plain.FLOAT) {
+      return values.numbers();
+    }
+    long[] bits = new long[values.size()];
+    Arrays.setAll(
+        bits,
+        row ->
+            values.get(row) instanceof Number number
+                ? Double.doubleToRawLongBits(number.doubleValue())
+                : Vector.NULL);
+    return bits;
+  }
+
+  @Override
+  public long bytesPerGroup() {
+    return 2 * Long.BYTES;
+  }
+
+  @Override
+  public void resize(int groups) {
+    counts = Arrays.copyOf(counts, groups);
+    sums = Arrays.copyOf(sums, groups);
+  }
+
+  @Override
+  public Vector results(int groups, Execution context) {
+    long[] bits = new long[groups];
+    for (int group = 0; group < groups; group++) {
+      if (!Double.isFinite(sums[group])) {
+        throw new Abandoned("a sum is out of range");
+      }
+      double result = average ? sums[group] / counts[group] : sums[group];
+      bits[group] = counts[group] == 0 ? Vector.NULL : Double.doubleToRawLongBits(result);
+    }
+    return new Vector(bits, Form.Plain.DOUBLE);
+  }
+}

@@ -1,0 +1,2 @@
+/** GROUP BY and aggregates over batches. */
+package io.polarj.sql.batch.aggregate;

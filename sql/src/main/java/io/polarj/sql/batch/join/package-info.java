@@ -1,0 +1,2 @@
+/** Hash joins over batches. */
+package io.polarj.sql.batch.join;

@@ -1,0 +1,128 @@
+package io.polarj.sql.batch.vector;
+
+import io.polarj.sql.session.spill.Reservation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows by field. A field is computed when it is first used, so a column is never gathered for the
+ * rows that a filter or a join drops. Not thread-safe, unless it comes from {@link #kept} or {@link
+ * #concat}.
+ */
+@NullMarked
+public final class Batch {
+  /**
+   * Operators pass on at most this many rows at once, which keeps them in the processor's cache.
+   */
+  public static final int MAX_ROWS = 8192;
+
+  private final int size;
+  private final @Nullable Vector[] fields;
+  private final IntFunction<Vector> source;
+
+  /** The batch whose rows these are, if any. */
+  private record Selection(Batch batch, int[] rows) {}
+
+  private @Nullable Selection selection;
+
+  public Batch(int size, int width, IntFunction<Vector> source) {
+    this.size = size;
+    this.fields = new Vector[width];
+    this.source = source;
+  }
+
+  public int size() {
+    return size;
+  }
+
+  public int width() {
+    return fields.length;
+  }
+
+  public Vector field(int index) {
+    Vector field = fields[index];
+    if (field == null) {
+      field = source.apply(index);
+      fields[index] = field;
+    }
+    return field;
+  }
+
+  public List<Vector> fields(int[] indexes) {
+    return IntStream.of(indexes).mapToObj(this::field).toList();
+  }
+
+  /** See {@link Vector#take}. */
+  public Batch take(int[] rows) {
+    if (selection != null) {
+      int[] outer = selection.rows;
+      int[] composed = new int[rows.length];
+      for (int i = 0; i < rows.length; i++) {
+        composed[i] = rows[i] < 0 ? Vector.NO_ROW : outer[rows[i]];
+      }
+      return selection.batch.take(composed);
+    }
+    Batch taken = new Batch(rows.length, width(), index -> field(index).take(rows));
+    taken.selection = new Selection(this, rows);
+    return taken;
+  }
+
+  /** Like {@link #take}, for rows that ascend. */
+  public Batch select(int[] rows) {
+    return rows.length == size ? this : take(rows);
+  }
+
+  /** A row's position in the batch from which it was first taken, or else in this one. */
+  public int sourceRow(int row) {
+    return selection == null ? row : selection.rows[row];
+  }
+
+  public Batch slice(int from, int to) {
+    return new Batch(
+        to - from,
+        width(),
+        index ->
+            new Vector(Arrays.copyOfRange(field(index).numbers(), from, to), field(index).form()));
+  }
+
+  /** A copy of these fields that refers to nothing else; see {@link Vector#kept}. */
+  public Batch kept(int[] indexes, Reservation memory) {
+    return computed(size, width(), indexes, index -> field(index).kept(memory));
+  }
+
+  public static Batch concat(List<Batch> batches, int width, int[] indexes) {
+    return computed(
+        batches.stream().mapToInt(Batch::size).sum(),
+        width,
+        indexes,
+        index -> Vectors.concat(batches.stream().map(batch -> batch.field(index)).toList()));
+  }
+
+  /** Computes these fields now. The batch has no others. */
+  public static Batch computed(int size, int width, int[] indexes, IntFunction<Vector> source) {
+    Batch batch =
+        new Batch(
+            size,
+            width,
+            index -> {
+              throw new IllegalStateException("the plan did not ask for field " + index);
+            });
+    for (int index : indexes) {
+      batch.fields[index] = source.apply(index);
+    }
+    return batch;
+  }
+
+  /** A row with the values of these fields, and nulls elsewhere. */
+  public @Nullable Object[] row(int row, int[] indexes) {
+    @Nullable Object[] values = new Object[width()];
+    for (int index : indexes) {
+      values[index] = field(index).get(row);
+    }
+    return values;
+  }
+}

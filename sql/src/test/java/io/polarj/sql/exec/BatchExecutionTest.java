@@ -1,0 +1,166 @@
+package io.polarj.sql.exec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.memory.MemoryPool;
+import io.polarj.sql.protocol.ServerFixture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When the planner chooses batches, and what a client sees of them. */
+@Tag("slow")
+@NullMarked
+class BatchExecutionTest {
+  private static final MemoryPool POOL = new MemoryPool(200 << 20);
+  private static final String GROUPS =
+      "SELECT k, COUNT(DISTINCT s), SUM(id) FROM t GROUP BY k ORDER BY k";
+
+  @TempDir static Path directory;
+  private static ServerFixture server;
+  private SqlClient client;
+
+  @BeforeAll
+  static void start() throws IOException, SQLException {
+    server = ServerFixture.start(directory, POOL, SpillSpace.inSystemDirectory());
+    try (SqlClient setup = new SqlClient(server)) {
+      setup.run("CREATE TABLE d (n INT PRIMARY KEY, name VARCHAR(9))");
+      setup.run(
+          "INSERT INTO d WITH RECURSIVE r (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM r WHERE n < 169) SELECT n, n % 5 FROM r");
+      setup.run("CREATE TABLE t (id INT PRIMARY KEY, k INT, s VARCHAR(9), f DOUBLE)");
+      setup.run(
+          "INSERT INTO t SELECT id, id * 7 % 1000, CONCAT('s', id % 13), id / 7e0 FROM (SELECT a.n * 170 + b.n id FROM d a, d b) x ORDER BY id");
+      setup.run("ANALYZE TABLE t, d");
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @BeforeEach
+  void connect() throws SQLException {
+    client = new SqlClient(server);
+  }
+
+  @AfterEach
+  void nothingIsLeft() throws SQLException {
+    client.run("DO 0");
+    assertThat(POOL.usedBytes()).isZero();
+    client.close();
+  }
+
+  private List<String> byRows(String query) throws SQLException {
+    client.run("SET polarj_batch_execution = OFF");
+    List<String> rows = client.rows(query);
+    client.run("SET polarj_batch_execution = ON");
+    return rows;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          Group aggregate;  SELECT s, AVG(k), SUM(f) FROM t GROUP BY s
+          Column range scan;SELECT SUM(k) FROM t WHERE id > 100 AND k < @limit
+          with filter;      SELECT id FROM t WHERE s = 's1' AND k < 20
+          Top rows;         SELECT id FROM t ORDER BY k DESC, s LIMIT 3, 5
+          Inner hash join;  SELECT MAX(name) FROM t JOIN d ON n = k
+          Left hash join;   SELECT COUNT(*), COUNT(id) FROM d LEFT JOIN t ON k = n + 900
+          Hash semijoin;    SELECT COUNT(*) FROM t WHERE EXISTS (SELECT 1 FROM d WHERE n = k AND n < id)
+          Hash antijoin;    SELECT COUNT(*) FROM t WHERE k NOT IN (SELECT n FROM d)
+          Left hash join;   SELECT COUNT(*) FROM t a WHERE id < (SELECT AVG(id) FROM t b WHERE b.k = a.k)
+          """)
+  void largeQueriesRunOnBatches(String operator, String query) throws SQLException {
+    client.run("SET @limit = 500");
+    assertThat(client.rows(query)).isEqualTo(byRows(query));
+    assertThat(client.status("Polarj_batch_runs")).isEqualTo(1);
+    assertThat(client.status("Polarj_batch_fallbacks")).isZero();
+    assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst())
+        .containsPattern("(?s)Batch execution .*" + operator + "[^\\n]*actual time=");
+    assertThat(client.rows("EXPLAIN " + query)).anyMatch(row -> row.contains("Using batches"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT SUM(k) FROM t WHERE id < 100",
+        "SELECT * FROM t",
+        "SELECT id FROM t WHERE k = 7 LIMIT 1",
+        "SELECT id FROM t ORDER BY id DESC LIMIT 1",
+        "SELECT MAX(id) FROM t",
+        "SELECT SUM(k) FROM t FOR SHARE",
+        "SELECT SUM(k) FROM t FORCE INDEX (PRIMARY)",
+        "SELECT SUM(k * RAND()) FROM t",
+        "SELECT SUM(f) FROM t JOIN d ON n = k"
+      })
+  void othersStayOnRows(String query) throws SQLException {
+    assertThat(client.rows(query)).isNotEmpty();
+    assertThat(client.status("Polarj_batch_runs")).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id + 0, COUNT(DISTINCT s, k) FROM t GROUP BY 1 ORDER BY 2, 1 LIMIT 5",
+        "SELECT COUNT(*), MAX(b.s) FROM t a JOIN t b ON a.id + 1 = b.id + 2"
+      })
+  void largeGroupsAndJoinsSpill(String query) throws SQLException {
+    List<String> expected = byRows(query);
+    client.run("SET polarj_work_memory = 600000");
+    assertThat(client.rows(query)).isEqualTo(expected);
+    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    assertThat(client.status("Polarj_spills")).isPositive();
+    assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst()).contains("repeated by rows");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT SUM(k / (id - 20000)) FROM t",
+        "SELECT SUM(k) FROM t WHERE k > (SELECT MAX(n + 'x') FROM d WHERE n = 1)"
+      })
+  void aWarningAppearsOnce(String query) throws SQLException {
+    assertThat(client.rows(query)).hasSize(1);
+    assertThat(client.rows("SHOW WARNINGS")).hasSize(1);
+    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+  }
+
+  @Test
+  void theThreadsDoNotChangeTheResult() throws SQLException {
+    client.run("SET polarj_parallel_degree = 1");
+    List<String> serial = client.rows(GROUPS);
+    client.run("SET polarj_parallel_degree = 5");
+    assertThat(client.rows(GROUPS)).isEqualTo(serial);
+    assertThat(client.status("Polarj_parallel_parts")).isPositive();
+  }
+
+  /** The join has 10^13 rows, and none of them reaches the aggregate. */
+  @Test
+  void aTimeLimitStopsAJoin() throws SQLException {
+    client.run("SET max_execution_time = 200, polarj_batch_execution = FORCED");
+    assertThatThrownBy(
+            () -> client.rows("SELECT COUNT(*) FROM t a, t b, t c WHERE a.k + b.k + c.k < 0"))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getErrorCode()).isEqualTo(3024));
+    client.run("SET max_execution_time = 0");
+    assertThat(client.status("Polarj_batch_fallbacks")).isZero();
+  }
+}
