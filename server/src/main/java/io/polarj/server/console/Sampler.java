@@ -60,6 +60,7 @@ final class Sampler {
     putIfReported(sample, "memory", process, status.get(Resources.RESIDENT_BYTES));
     putIfReported(sample, "volume", "used", status.get(Resources.VOLUME_USED_BYTES));
     putIfReported(sample, "volume", "size", status.get(Resources.VOLUME_BYTES));
+    putIfReported(sample, "columns", node, status.get("Polarj_column_cache_bytes"));
     addLsmGauges(sample, status);
   }
 
@@ -111,6 +112,11 @@ final class Sampler {
     OptionalLong misses = change.of("Innodb_buffer_pool_reads");
     if (requests > 0 && misses.isPresent()) {
       sample.put("cache", node, Math.max(0, 1 - (double) misses.getAsLong() / requests));
+    }
+    long cachedParts = change.of("Polarj_column_cache_hits").orElse(0);
+    long parts = cachedParts + change.of("Polarj_column_cache_misses").orElse(0);
+    if (parts > 0) {
+      sample.put("columnHits", node, (double) cachedParts / parts);
     }
   }
 

@@ -26,6 +26,8 @@ const CHARTS = {
     format: percent, bottom: 0.9, top: 1,
     headline: lines => `min ${percent(Math.min(...all(lines)))}`,
   },
+  columns: {format: bytes, binary: true, top: 1 << 20, headline: lines => bytes(sum(all(lines)))},
+  columnHits: {format: percent, top: 1, headline: lines => `min ${percent(Math.min(...all(lines)))}`},
   volume: {format: bytes, binary: true, headline: ({used, size}) => `${percent(used / size)} used`},
   levels: {format: bytes, binary: true, headline: lines => bytes(sum(all(lines)))},
   compression: {format: times, top: 4, headline: ({ratio}) => times(ratio)},

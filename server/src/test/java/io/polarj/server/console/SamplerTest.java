@@ -77,6 +77,27 @@ class SamplerTest {
   }
 
   @Test
+  void columnCacheChartsShowItsSizeAndRecentHits() {
+    Sampler sampler = new Sampler();
+    sampler.take(columnCacheAfter(1, 10, 50), 0);
+    assertThat(sampler.take(columnCacheAfter(2, 40, 60), 0).charts())
+        .containsEntry("columns", Map.of("a", 4096.0))
+        .containsEntry("columnHits", Map.of("a", 0.75));
+    assertThat(sampler.take(columnCacheAfter(3, 40, 60), 0).charts())
+        .doesNotContainKey("columnHits");
+  }
+
+  private static List<DatabaseProbe.Node> columnCacheAfter(long seconds, long hits, long misses) {
+    Map<String, Long> status =
+        Map.of(
+            "Polarj_column_cache_bytes", 4096L,
+            "Polarj_column_cache_hits", hits,
+            "Polarj_column_cache_misses", misses);
+    List<Long> counts = Collections.nCopies(LatencyHistogram.boundsSeconds().size(), 0L);
+    return node(seconds, 1, 0, status, counts);
+  }
+
+  @Test
   void ratesAreDifferencesWithinOneRunOfANode() {
     Sampler sampler = new Sampler();
     sampler.take(after(10, 1, 0), 0);
