@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs {@code polarj.seeds} {@linkplain OperatorHistory histories}, from {@code polarj.seed} on.
  */
 @Tag("heavy")
+@Tag("nightly")
 class OperatorHistoryTest {
   private static final Map<String, Integer> COUNTS = new TreeMap<>();
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Embedded clusters with {@code storage.mode = log}, through SQL and the command line. */
 @Tag("heavy")
+@Tag("nightly")
 class LogModeClusterTest {
   private static final String LOG_MODE = "storage.mode = log\nlognode.size = 64M\n";
   private static final String CHECKSUM =

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bucket as the target of backups and as the cold store, against SeaweedFS. */
 @Tag("system")
+@Tag("nightly")
 class S3BackupTest {
   private static final String BUCKET = "s3://" + SeaweedServer.BUCKET;
   @AutoClose private static SeaweedServer server;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two embedded clusters, driven through their SQL ports and the command line. */
 @Tag("heavy")
+@Tag("nightly")
 class StandbyClusterTest {
   private static final String PASSWORD = "it's secret";
   private static final int PROXY_OFFSET = 99;

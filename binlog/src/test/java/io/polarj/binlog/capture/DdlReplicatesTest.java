@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** DDL gives warning 1592 exactly if a plainly installed MySQL replica cannot repeat it. */
 @Tag("system")
+@Tag("nightly")
 class DdlReplicatesTest {
   @TempDir static Path directory;
   private static ServerFixture server;

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @NullMarked
 @Tag("heavy")
+@Tag("nightly")
 final class FlashbackModelTest {
   private static final Duration WINDOW = Duration.ofMinutes(12);
   private static final ObjectName NAME = new ObjectName(SCHEMA, TABLE);

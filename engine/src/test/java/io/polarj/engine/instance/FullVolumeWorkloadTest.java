@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * must leave enough redo for the DROP that frees the space.
  */
 @Tag("heavy")
+@Tag("nightly")
 final class FullVolumeWorkloadTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(64L << 20, 4 << 20, 4 << 20, 4 << 20, 50, 2);

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Rollback, purge, DROP and TRUNCATE when the volume or its disks are full. */
 @Timeout(180)
 @Tag("heavy")
+@Tag("nightly")
 final class OutOfSpaceRecoveryTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(8L << 20, 2 << 20, 4 << 20, 4 << 20, 50, 2);

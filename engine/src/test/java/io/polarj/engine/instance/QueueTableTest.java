@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The cost of reading a queue's head does not grow with the rows consumed, on any node. */
 @Tag("heavy")
+@Tag("nightly")
 class QueueTableTest {
   private static final EngineConfig CONFIG = EngineConfig.small().withBufferPoolBytes(128 << 20);
   private static final ReadMode SKIP_LOCKED =

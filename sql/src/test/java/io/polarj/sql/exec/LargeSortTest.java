@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * otherwise.
  */
 @Tag("heavy")
+@Tag("nightly")
 class LargeSortTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int BATCH = 1000;

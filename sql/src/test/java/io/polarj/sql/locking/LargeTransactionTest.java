@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * own with a limited heap: 10 million rows in 384 MiB in a campaign, and a slice otherwise.
  */
 @Tag("heavy")
+@Tag("nightly")
 class LargeTransactionTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int BATCH = 1000;
