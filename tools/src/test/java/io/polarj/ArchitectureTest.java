@@ -426,7 +426,8 @@ class ArchitectureTest {
   void periodicTasksCannotEndSilently() {
     noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(PeriodicTask|Repeat)") // Repeat throws to its caller.
+        .haveNameNotMatching(
+            ".*\\.(PeriodicTask|Repeat|Alternation)") // The last two tell their callers.
         .should()
         .callMethodWhere(calls(".*", "scheduleWithFixedDelay|scheduleAtFixedRate"))
         .check(CLASSES);
