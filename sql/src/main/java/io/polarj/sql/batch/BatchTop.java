@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * of all. Equal rows keep their order.
  *
  * @param types those of the order's fields
+ * @param limits without an offset
  * @param fields the fields to keep, which include the order's
  */
 @NullMarked
@@ -42,8 +43,7 @@ public record BatchTop(
     if (limit == 0) {
       return Pipeline.EMPTY;
     }
-    int skipped = Math.clamp(limits.skippedRows(run.statement()), 0, Integer.MAX_VALUE);
-    int count = Math.clamp(Math.min(limit, Integer.MAX_VALUE) + skipped, 0, Integer.MAX_VALUE);
+    int count = Math.clamp(limit, 0, Integer.MAX_VALUE);
     Candidates candidates = new Candidates(count, run);
     run.drain(
         run.open(input, List.of()),
@@ -52,11 +52,7 @@ public record BatchTop(
               (batch.size() > count ? first(batch, count, worker) : batch).kept(fields, memory);
           return () -> candidates.add(best);
         });
-    Batch sorted = candidates.reduce();
-    return Pipeline.of(
-        sorted
-            .slice(Math.min(skipped, sorted.size()), sorted.size())
-            .kept(fields, run.newReservation()));
+    return Pipeline.of(candidates.reduce().kept(fields, run.newReservation()));
   }
 
   /** The rows that can still be among the first. */

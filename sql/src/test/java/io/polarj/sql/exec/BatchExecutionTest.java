@@ -98,6 +98,15 @@ class BatchExecutionTest {
     assertThat(client.rows("EXPLAIN " + query)).anyMatch(row -> row.contains("Using batches"));
   }
 
+  @Test
+  void foundRowsCountsWhatAnOffsetSkips() throws SQLException {
+    String query = "SELECT CONCAT(s, id) FROM t ORDER BY k, f LIMIT 40, 3";
+    List<String> expected = byRows(query);
+    assertThat(client.rows(query)).hasSize(3).isEqualTo(expected);
+    assertThat(client.rows("SELECT FOUND_ROWS()")).containsExactly("43");
+    assertThat(client.status("Polarj_batch_runs")).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -105,6 +114,7 @@ class BatchExecutionTest {
         "SELECT * FROM t",
         "SELECT id FROM t WHERE k = 7 LIMIT 1",
         "SELECT id FROM t ORDER BY id DESC LIMIT 1",
+        "SELECT SUM(k) FROM (SELECT k FROM t ORDER BY id DESC LIMIT 9) latest",
         "SELECT MAX(id) FROM t",
         "SELECT SUM(k) FROM t FOR SHARE",
         "SELECT SUM(k) FROM t FORCE INDEX (PRIMARY)",

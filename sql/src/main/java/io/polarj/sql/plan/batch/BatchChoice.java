@@ -3,6 +3,7 @@ package io.polarj.sql.plan.batch;
 import io.polarj.sql.batch.BatchNode;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchProfile;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.PlanNode;
@@ -10,6 +11,7 @@ import io.polarj.sql.operator.RowWiseNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.operator.aggregate.AggregateNode;
+import io.polarj.sql.operator.order.LimitNode;
 import io.polarj.sql.operator.order.SortNode;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Orders;
@@ -17,8 +19,11 @@ import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.rewrite.LateSelectList;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -65,7 +70,7 @@ public final class BatchChoice {
       Planned rows = byRows.apply(rel, request);
       BatchMode mode = level.context().batchMode();
       boolean forced = mode == BatchMode.FORCED;
-      return (forced || (mode == BatchMode.ON && rows.cost() >= MIN_ROW_COST))
+      return (forced || (mode == BatchMode.ON && workOf(rows) >= MIN_ROW_COST))
               && mayReplace(rel, request, rows)
           ? cheaper(rel, request, rows, forced)
           : rows;
@@ -74,10 +79,16 @@ public final class BatchChoice {
     }
   }
 
+  /** Unlike the plan's cost, this omits the rows that a LIMIT within it leaves unread. */
+  private double workOf(Planned rows) {
+    return level.context().queryCost().of(rows);
+  }
+
   private boolean isPart(RelNode rel, Request request) {
     return switch (rel) {
       case Aggregate _ -> true;
-      case Sort sort -> !enclosed && BatchPlanner.isTop(sort);
+      case Sort sort ->
+          !enclosed && BatchPlanner.isTop(sort) && LateSelectList.ifCheaper(sort) == null;
       case Filter _, Join _, TableScan _ -> !enclosed && Double.isInfinite(request.rowsRead());
       default -> false;
     };
@@ -114,7 +125,12 @@ public final class BatchChoice {
   private Planned cheaper(RelNode rel, Request request, Planned rows, boolean forced) {
     level.context().countBatchPlan();
     BatchPlanner planner = new BatchPlanner(level, byRows, forced, readsInTableOrder(rows.node()));
-    Candidate batches = planner.plan(rel, request.conditions());
+    Sort skipping = rel instanceof Sort sort && sort.offset != null ? sort : null;
+    if (skipping != null && !(rows.node() instanceof SortNode)) {
+      return rows;
+    }
+    Candidate batches =
+        skipping == null ? planner.plan(rel, request.conditions()) : planner.top(skipping);
     if (batches == null) {
       return rows;
     }
@@ -128,23 +144,29 @@ public final class BatchChoice {
             + resultRows * (streams ? BUFFERED_ROW_COST : Candidate.BOXING_COST);
     boolean ordered = rows.ordered() && (rel instanceof Sort || request.order().isEmpty());
     double lostOrder = rows.ordered() && !ordered ? Orders.sortCost(resultRows, resultRows) : 0;
-    boolean pays = cost + lostOrder < rows.cost() && !(streams && resultRows > MAX_BUFFERED_ROWS);
+    boolean pays = cost + lostOrder < workOf(rows) && !(streams && resultRows > MAX_BUFFERED_ROWS);
     if (!planner.scans().any() || !(pays || forced)) {
       return rows;
     }
     planner.joined().forEach(level.context()::joined);
-    level.context().recordCost(rows.cost());
-    return new Planned(
-        new BatchNode(
-            root,
-            batches.width(),
-            request.needs().all().toArray(),
-            planner.kernels().constants(),
-            rows.node(),
-            BatchProfile.NONE),
-        rows.rows(),
-        Math.min(cost, rows.cost()),
-        ordered);
+    level.context().recordCost(workOf(rows));
+    int[] fields = request.needs().all().toArray();
+    List<Expr> constants = planner.kernels().constants();
+    UnaryOperator<PlanNode> onBatches =
+        fallback ->
+            new BatchNode(root, batches.width(), fields, constants, fallback, BatchProfile.NONE);
+    PlanNode node =
+        skipping != null && rows.node() instanceof SortNode sort
+            ? skippedOnRows(sort, onBatches, rows.rows())
+            : onBatches.apply(rows.node());
+    return new Planned(node, rows.rows(), Math.min(cost, rows.cost()), ordered);
+  }
+
+  /** OFFSET stays a row operator, because FOUND_ROWS() counts the rows that it skips. */
+  private static PlanNode skippedOnRows(
+      SortNode sort, UnaryOperator<PlanNode> onBatches, double rows) {
+    SortNode first = new SortNode(sort.input(), sort.order(), sort.limits().includingSkipped());
+    return new LimitNode(onBatches.apply(first), sort.limits(), rows);
   }
 
   /** Whether the plan reads one table in the order in which a column scan does. */

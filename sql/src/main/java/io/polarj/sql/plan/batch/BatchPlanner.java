@@ -5,6 +5,7 @@ import io.polarj.sql.batch.BatchFilter;
 import io.polarj.sql.batch.BatchProject;
 import io.polarj.sql.batch.BatchTop;
 import io.polarj.sql.batch.BatchedRows;
+import io.polarj.sql.batch.OnlyIf;
 import io.polarj.sql.batch.aggregate.BatchAggregate;
 import io.polarj.sql.batch.aggregate.Call;
 import io.polarj.sql.batch.kernel.Kernel;
@@ -103,6 +104,10 @@ final class BatchPlanner {
       all.addAll(conditions);
       return plan(filter.getInput(), all);
     }
+    List<RexNode> constant = conditions.stream().filter(this::isConstant).toList();
+    if (!constant.isEmpty()) {
+      return onlyIf(constant, plan(rel, conditions.stream().filter(c -> !isConstant(c)).toList()));
+    }
     List<RexNode> plain = conditions.stream().filter(LogicalRewrites::plain).toList();
     List<RexNode> subQueries = conditions.stream().filter(c -> !LogicalRewrites.plain(c)).toList();
     Candidate rows =
@@ -111,10 +116,26 @@ final class BatchPlanner {
           case Join join -> new BatchJoins(this, join, plain).plan();
           case Project project -> filtered(project(project), plain);
           case Aggregate aggregate -> filtered(aggregate(aggregate), plain);
-          case Sort sort when isTop(sort) -> filtered(top(sort), plain);
+          case Sort sort when isTop(sort) && sort.offset == null ->
+              filtered(cheaper(top(sort), rowPlan(sort, List.of())), plain);
           default -> null;
         };
     return withSubQueries(rel, rows, subQueries);
+  }
+
+  private boolean isConstant(RexNode condition) {
+    return LogicalRewrites.plain(condition) && level.fields(List.of(condition)).isEmpty();
+  }
+
+  private @Nullable Candidate onlyIf(List<RexNode> constants, @Nullable Candidate input) {
+    return input == null
+        ? null
+        : new Candidate(
+            input.rows(),
+            input.cost(),
+            input.width(),
+            needed ->
+                new OnlyIf(input.build(needed), kernels.conjunction(constants), input.rows()));
   }
 
   /** Applies conditions with subqueries to the rows of {@code rel}. */
@@ -141,7 +162,7 @@ final class BatchPlanner {
     Planned estimate = plan.apply(ImmutableBitSet.of());
     return new Candidate(
         estimate.rows(),
-        estimate.cost() + estimate.rows() * (1 + Candidate.BOXING_COST),
+        level.context().queryCost().of(estimate) + estimate.rows() * (1 + Candidate.BOXING_COST),
         width,
         needed -> new BatchedRows(plan.apply(needed).node(), needed.toArray(), width));
   }
@@ -151,8 +172,11 @@ final class BatchPlanner {
       return null;
     }
     Candidate indexed = rowPlan(scan, conditions);
-    Candidate columns = scans.plan(scan, conditions, indexed.rows());
-    return !forced && indexed.cost() < columns.cost() ? indexed : columns;
+    return cheaper(scans.plan(scan, conditions, indexed.rows()), indexed);
+  }
+
+  private Candidate cheaper(Candidate batches, Candidate rows) {
+    return !forced && rows.cost() < batches.cost() ? rows : batches;
   }
 
   /** MATCH needs its index, and returns rows by relevance. */
@@ -263,7 +287,8 @@ final class BatchPlanner {
     return Math.max(1, counted > 0 ? Math.min(rows, counted) : rows / 3);
   }
 
-  private Candidate top(Sort sort) {
+  /** The first rows of a sort, including those that its OFFSET skips. */
+  Candidate top(Sort sort) {
     Candidate input = input(sort.getInput(), List.of());
     List<Request.FieldOrder> order =
         sort.getCollation().getFieldCollations().stream()
@@ -284,7 +309,7 @@ final class BatchPlanner {
               input.build(kept),
               Orders.rowOrder(sort.getRowType(), order),
               types(sort, keys),
-              limits,
+              limits.includingSkipped(),
               input.width(),
               kept.toArray(),
               rows);

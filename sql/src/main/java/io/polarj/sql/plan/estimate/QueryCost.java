@@ -35,7 +35,7 @@ public final class QueryCost {
   }
 
   /** The cost of one run, without subqueries. */
-  double of(Planned planned) {
+  public double of(Planned planned) {
     return savings.isEmpty() ? planned.cost() : Math.max(1, planned.cost() - saved(planned.node()));
   }
 
