@@ -8,6 +8,7 @@ import io.polarj.engine.recovery.Checkpointer;
 import io.polarj.engine.redo.LogAppender;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
+import io.polarj.engine.space.SpaceReserve;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -27,6 +28,7 @@ public final class WriteThrottle {
   private final BufferPool pool;
   private final Flusher flusher;
   private final Checkpointer checkpointer;
+  private final SpaceReserve reserve;
   private final long maxCheckpointAgeBytes;
 
   /** The redo of the {@link #largeStep}s that are running. */
@@ -38,12 +40,14 @@ public final class WriteThrottle {
       BufferPool pool,
       Flusher flusher,
       Checkpointer checkpointer,
+      SpaceReserve reserve,
       long maxCheckpointAgeBytes) {
     this.log = log;
     this.appender = appender;
     this.pool = pool;
     this.flusher = flusher;
     this.checkpointer = checkpointer;
+    this.reserve = reserve;
     this.maxCheckpointAgeBytes = maxCheckpointAgeBytes;
   }
 
@@ -126,7 +130,7 @@ public final class WriteThrottle {
         20_000_000L);
     String message = log.outOfSpaceState().message();
     if (message != null && refused.getAsBoolean()) {
-      throw new EngineException.NoSpace(message, log.failure());
+      throw new EngineException.NoSpace(reserve.explained(message), log.failure());
     }
   }
 

@@ -207,7 +207,16 @@ public final class SpaceReserve {
           e.getMessage());
     }
     refusal = e.getMessage();
-    return e;
+    return new EngineException.NoSpace(explained(e.getMessage()), e);
+  }
+
+  /** Adds the reserve to an out-of-space message, because the volume does not count it as free. */
+  public String explained(String message) {
+    long held = heldBytes;
+    return held == 0
+        ? message
+        : "%s; the volume also holds a reserve of %d MiB, which only rollback, DROP, TRUNCATE and OPTIMIZE TABLE may use"
+            .formatted(message, Math.ceilDiv(held, 1 << 20));
   }
 
   /** Why tables currently cannot grow. */

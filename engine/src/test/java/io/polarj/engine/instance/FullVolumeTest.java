@@ -48,7 +48,8 @@ final class FullVolumeTest {
       long rows = insertUntilRefused(engine);
       changeAndDelete(engine, rows);
       assertThatThrownBy(() -> engine.createTable(Fixture.table("another")))
-          .isInstanceOf(EngineException.NoSpace.class);
+          .isInstanceOf(EngineException.NoSpace.class)
+          .hasMessageContaining("a reserve of 1 MiB");
       engine.dropTable(Fixture.SCHEMA, "more", 2);
       Awaitility.await().atMost(1, MINUTES).until(() -> canCreateTable(engine));
       insertUntilRefused(engine);
