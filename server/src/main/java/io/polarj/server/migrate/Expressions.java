@@ -55,7 +55,8 @@ record Expressions(Client source) {
 
   /** EXPLAIN can call stored functions, which must not change the source. */
   private Optional<String> reprinted(String query) {
-    source.execute("SET sql_notes = 1, max_error_count = 1024");
+    source.execute("SET sql_notes = 1");
+    source.refusal("SET max_error_count = 1024"); // the default; MySQL needs a privilege for it
     source.execute("START TRANSACTION READ ONLY");
     try {
       if (source

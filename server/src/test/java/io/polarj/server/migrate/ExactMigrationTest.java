@@ -300,6 +300,18 @@ class ExactMigrationTest {
   }
 
   @Test
+  void accountWithTheDocumentedPrivilegesComparesExpressions() {
+    run(
+        mysql.port(),
+        "CREATE TABLE d.t (n INT PRIMARY KEY, v INT AS (n * 2))",
+        "CREATE USER reader",
+        "GRANT SELECT, SHOW VIEW, TRIGGER, EVENT, RELOAD, REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO reader");
+    migrate(port, "--from=mysql://reader@127.0.0.1:" + mysql.port(), "--databases=d").done();
+    run(port, "MIGRATION ATTACH", "ALTER TABLE d.t MODIFY v INT AS (n + 1)");
+    assertThat(migrate(port, "verify").failed()).containsPattern("differs: table d.t.*expression");
+  }
+
+  @Test
   void remediesMakeMariadbsOwnFormatsMigrate() {
     int source = mariadb.port();
     run(
