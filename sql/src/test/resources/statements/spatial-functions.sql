@@ -521,3 +521,22 @@ SET @square = 'POLYGON((0 0,4 0,4 4,0 4,0 0))', @mixed = 'GEOMETRYCOLLECTION(POL
 SELECT ST_Overlaps(ST_GeomFromText(@square), ST_GeomFromText(@mixed)) a, ST_Overlaps(ST_GeomFromText(@square, 4326), ST_GeomFromText(@mixed, 4326)) b;
 = a | b
 = 0 | 0
+
+# Merging a collection's polygons leaves no sliver, line or point along their edges.
+SET @merged = ST_GeomFromText('GEOMETRYCOLLECTION(POLYGON((0 0,6 2,0 5,0 0)),POLYGON((5 0,7 0,7 3,5 3,5 0)))');
+= rows 0
+SET @edge = ST_GeomFromText('LINESTRING(0 0,3 1)'),
+    @inside = ST_GeomFromText('POLYGON((0 0,3 1,0 1,0 0))');
+= rows 0
+SELECT ST_AsText(ST_Intersection(POINT(3, 1), @merged)) a,
+    ST_IsEmpty(ST_Difference(POINT(3, 1), @merged)) b,
+    ST_IsEmpty(ST_Difference(@edge, @merged)) c,
+    ST_IsEmpty(ST_Difference(@inside, @merged)) d,
+    ST_Equals(ST_Intersection(@merged, @edge), @edge) e;
+= a | b | c | d | e
+= POINT(3 1) | 1 | 1 | 1 | 1
+SELECT ST_Intersects(POINT(4, 3), ST_Difference(
+    ST_GeomFromText('GEOMETRYCOLLECTION(POLYGON((2 4,1 0,0 2,2 4)),POLYGON((2 1,4 3,1 4,2 1)))'),
+    ST_GeomFromText('POLYGON((3 0,4 3,1 4,3 0))'))) a;
+= a
+= 0

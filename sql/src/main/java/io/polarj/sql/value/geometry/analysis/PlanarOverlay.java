@@ -2,38 +2,56 @@ package io.polarj.sql.value.geometry.analysis;
 
 import io.polarj.sql.value.geometry.Geometries;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.geom.Dimension;
+import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.TopologyException;
+import org.locationtech.jts.noding.snap.SnappingNoder;
 import org.locationtech.jts.operation.overlayng.OverlayNG;
 import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
+import org.locationtech.jts.operation.relateng.RelatePredicate;
 
 /**
  * Set operations in the plane. JTS accepts only operands of one dimension, so a collection is split
- * into a layer for each.
+ * into a layer for each, and its polygons are merged.
+ *
+ * <p>Merging rounds the crossings of edges, which moves those edges slightly. The other operand's
+ * edges are therefore snapped to them, and its points are located in the original polygons.
  */
 @NullMarked
 record PlanarOverlay(Budget budget) {
+  /** The distance of snapping, relative to the largest coordinate. */
+  private static final double TOLERANCE = 1e-14;
+
+  private record Layer(Geometry geometry, boolean merged) {}
+
   List<Geometry> apply(SetOperation operation, Shape a, Shape b) {
     List<Geometry> results = new ArrayList<>();
     switch (operation) {
       case UNION -> {
-        results.addAll(layers(a));
-        results.addAll(layers(b));
+        layers(a).forEach(layer -> results.add(layer.geometry));
+        layers(b).forEach(layer -> results.add(layer.geometry));
       }
       case INTERSECTION -> {
-        List<Geometry> others = layers(b);
-        for (Geometry layer : layers(a)) {
+        List<Layer> others = layers(b);
+        for (Layer layer : layers(a)) {
           others.forEach(other -> results.add(overlay(layer, other, OverlayNG.INTERSECTION)));
         }
+        results.addAll(pointsInMerged(a, b));
+        results.addAll(pointsInMerged(b, a));
       }
-      case DIFFERENCE -> results.addAll(difference(layers(a), layers(b)));
+      case DIFFERENCE -> results.addAll(difference(a, b));
       case SYMDIFFERENCE -> {
-        results.addAll(difference(layers(a), layers(b)));
-        results.addAll(difference(layers(b), layers(a)));
+        results.addAll(difference(a, b));
+        results.addAll(difference(b, a));
       }
     }
     return results.size() == 1 ? Geometries.parts(results.getFirst()) : union(results);
@@ -49,39 +67,88 @@ record PlanarOverlay(Budget budget) {
     return Geometries.parts(OverlayNGRobust.union(parts));
   }
 
-  private List<Geometry> difference(List<Geometry> layers, List<Geometry> others) {
+  private List<Geometry> difference(Shape a, Shape b) {
+    Set<Geometry> covered = Collections.newSetFromMap(new IdentityHashMap<>());
+    covered.addAll(pointsInMerged(a, b));
+    List<Geometry> parts = a.parts().stream().filter(part -> !covered.contains(part)).toList();
+    List<Layer> others = layers(b);
     List<Geometry> results = new ArrayList<>();
-    for (Geometry layer : layers) {
-      Geometry rest = layer;
-      for (Geometry other : others) {
-        if (!rest.isEmpty() && other.getDimension() >= rest.getDimension()) {
-          rest = overlay(rest, other, OverlayNG.DIFFERENCE);
+    for (Layer layer : layers(parts, isMerged(a))) {
+      Layer rest = layer;
+      for (Layer other : others) {
+        if (!rest.geometry.isEmpty()
+            && other.geometry.getDimension() >= rest.geometry.getDimension()) {
+          rest = new Layer(overlay(rest, other, OverlayNG.DIFFERENCE), layer.merged);
         }
       }
-      results.add(rest);
+      results.add(rest.geometry);
     }
     return results;
   }
 
-  private List<Geometry> layers(Shape shape) {
+  private static boolean isMerged(Shape shape) {
+    return shape.isMixed()
+        && shape.parts().stream().filter(part -> part.getDimension() == Dimension.A).count() > 1;
+  }
+
+  /** The points of {@code shape} that lie in {@code other}, if its polygons are merged. */
+  private List<Geometry> pointsInMerged(Shape shape, Shape other) {
+    List<Geometry> points =
+        shape.parts().stream().filter(part -> part.getDimension() == Dimension.P).toList();
+    if (points.isEmpty() || !isMerged(other)) {
+      return List.of();
+    }
+    PlanarWork.admit(other.planar(), new PlanarIndex(points, false), budget);
+    return points.stream().filter(point -> covers(other, point)).toList();
+  }
+
+  private boolean covers(Shape shape, Geometry point) {
+    budget.step();
+    return shape.planar().prepared().evaluate(point, RelatePredicate.intersects());
+  }
+
+  private List<Layer> layers(Shape shape) {
+    return layers(shape.parts(), isMerged(shape));
+  }
+
+  private List<Layer> layers(List<Geometry> parts, boolean merges) {
     Map<Integer, List<Geometry>> byDimension = new TreeMap<>();
-    for (Geometry part : shape.parts()) {
+    for (Geometry part : parts) {
       byDimension.computeIfAbsent(part.getDimension(), _ -> new ArrayList<>()).add(part);
     }
-    if (shape.isMixed()) {
+    if (merges) {
       byDimension.computeIfPresent(Dimension.A, (_, polygons) -> union(polygons));
     }
     return byDimension.values().stream()
-        .filter(parts -> !parts.isEmpty())
+        .filter(layer -> !layer.isEmpty())
         .map(Geometries.FACTORY::buildGeometry)
+        .map(layer -> new Layer(layer, merges && layer.getDimension() == Dimension.A))
         .toList();
   }
 
-  private Geometry overlay(Geometry a, Geometry b, int operation) {
+  private Geometry overlay(Layer a, Layer b, int operation) {
     PlanarWork.admit(
-        new PlanarIndex(Geometries.parts(a), false),
-        new PlanarIndex(Geometries.parts(b), false),
+        new PlanarIndex(Geometries.parts(a.geometry), false),
+        new PlanarIndex(Geometries.parts(b.geometry), false),
         budget);
-    return OverlayNGRobust.overlay(a, b, operation);
+    return a.merged || b.merged
+        ? snappedOverlay(a.geometry, b.geometry, operation)
+        : OverlayNGRobust.overlay(a.geometry, b.geometry, operation);
+  }
+
+  private static Geometry snappedOverlay(Geometry a, Geometry b, int operation) {
+    double distance = TOLERANCE * Math.max(magnitude(a), magnitude(b));
+    try {
+      return OverlayNG.overlay(a, b, operation, new SnappingNoder(distance));
+    } catch (TopologyException _) {
+      return OverlayNGRobust.overlay(a, b, operation); // which tries larger distances
+    }
+  }
+
+  private static double magnitude(Geometry geometry) {
+    Envelope box = geometry.getEnvelopeInternal();
+    return DoubleStream.of(box.getMinX(), box.getMaxX(), box.getMinY(), box.getMaxY())
+        .map(Math::abs)
+        .reduce(0, Math::max);
   }
 }
