@@ -559,3 +559,27 @@ CREATE FUNCTION bad() RETURNS INT BEGIN SELECT 1; RETURN 1; END;
 
 CREATE FUNCTION bad() RETURNS INT BEGIN EXECUTE s; RETURN 1; END;
 = error 1336 0A000: Dynamic SQL is not allowed in stored function or trigger
+
+# A SELECT ... INTO that finds a second row has assigned the first.
+SET @a = 10, @b = 10;
+= rows 0
+SELECT @a + column_0, column_1 INTO @a, @b FROM (VALUES ROW(1, 5), ROW(2, 6)) v;
+= error 1172 42000: Result consisted of more than one row
+SELECT @a, @b;
+= @a | @b
+= 11 | 5
+CREATE FUNCTION first_of_two(factor INT) RETURNS INT DETERMINISTIC BEGIN
+  DECLARE x TINYINT DEFAULT 0;
+  DECLARE CONTINUE HANDLER FOR 1172 SET @b = x;
+  SELECT column_0 * factor INTO x FROM (VALUES ROW(1), ROW(2)) v;
+  RETURN x;
+  END;
+= rows 0
+SELECT first_of_two(3);
+= first_of_two(3)
+= 3
+SELECT @b;
+= @b
+= 3
+SELECT first_of_two(1000);
+= error 1264 22003: Out of range value for column 'x' at row 1

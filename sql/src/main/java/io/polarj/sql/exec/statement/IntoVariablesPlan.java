@@ -7,7 +7,10 @@ import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowSink;
 import java.util.List;
 
-/** SELECT ... INTO @a, @b, which stores the single row of a query in variables. */
+/**
+ * SELECT ... INTO @a, @b, which stores the single row of a query in variables. As in MySQL, they
+ * get the first row even if a second one fails the statement.
+ */
 record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables)
     implements StatementPlan.Read {
   IntoVariablesPlan {
@@ -32,6 +35,7 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables)
     RowSink single =
         values -> {
           if (found[0] != null) {
+            assign(found[0], execution);
             throw SqlError.TOO_MANY_ROWS.with();
           }
           found[0] = values.clone();
@@ -42,10 +46,14 @@ record IntoVariablesPlan(QueryPlan query, List<VariableTarget> variables)
       sink.ok(0, 0, "");
       return;
     }
+    assign(found[0], execution);
+    sink.ok(1, 0, "");
+  }
+
+  private void assign(Object[] row, Execution execution) {
     for (int i = 0; i < variables.size(); i++) {
       ResultValues.assign(
-          variables.get(i), found[0][i], query.columns().get(i).type(), execution.session());
+          variables.get(i), row[i], query.columns().get(i).type(), execution.session());
     }
-    sink.ok(1, 0, "");
   }
 }
