@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,31 @@ class SessionSettingsTest {
                 app.error(
                     "CREATE TABLE test.t SELECT /*+ SET_VAR(sql_require_primary_key = OFF) */ 1 a"))
             .isEqualTo(3750);
+      }
+    }
+  }
+
+  @Test
+  void restrictedVariablesNeedTheirPrivilege(@TempDir Path directory)
+      throws IOException, SQLException {
+    Map<String, String> privileges =
+        Map.of(
+            "pseudo_thread_id = 77", "SESSION_VARIABLES_ADMIN",
+            "min_examined_row_limit = 9", "SYSTEM_VARIABLES_ADMIN",
+            "original_server_version = 80400", "REPLICATION_APPLIER",
+            "innodb_tmpdir = 'scratch'", "FILE");
+    try (ServerFixture server = ServerFixture.start(directory);
+        SqlClient root = new SqlClient(server.port(), "root")) {
+      for (Map.Entry<String, String> each : privileges.entrySet()) {
+        root.run("CREATE USER app", "GRANT ALL ON test.* TO app");
+        try (SqlClient app = new SqlClient(server.port(), "app")) {
+          assertThat(app.error("SET " + each.getKey())).as(each.getKey()).isEqualTo(ACCESS_DENIED);
+          root.run("GRANT " + each.getValue() + " ON *.* TO app");
+        }
+        try (SqlClient app = new SqlClient(server.port(), "app")) {
+          app.run("SET " + each.getKey());
+        }
+        root.run("DROP USER app");
       }
     }
   }

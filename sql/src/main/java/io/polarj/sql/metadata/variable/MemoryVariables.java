@@ -11,10 +11,11 @@ import org.jspecify.annotations.NullMarked;
 public final class MemoryVariables {
   public static final SystemVariable<Long> CONNECTION_LIMIT =
       implemented(
-          "connection_memory_limit",
-          VariableScope.BOTH,
-          VariableTypes.atLeast(2 << 20),
-          Long.MAX_VALUE);
+              "connection_memory_limit",
+              VariableScope.BOTH,
+              VariableTypes.atLeast(2 << 20),
+              Long.MAX_VALUE)
+          .restricted();
 
   /** The heap bounds it, so that SET can only lower it. */
   public static final SystemVariable<Long> GLOBAL_LIMIT =

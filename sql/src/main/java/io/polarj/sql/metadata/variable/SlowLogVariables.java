@@ -18,7 +18,8 @@ public final class SlowLogVariables {
           VariableTypes.decimal(MAX_SECONDS),
           new BigDecimal("10.000000"));
   public static final SystemVariable<Long> MIN_EXAMINED_ROWS =
-      implemented("min_examined_row_limit", VariableScope.BOTH, VariableTypes.UNSIGNED, 0L);
+      implemented("min_examined_row_limit", VariableScope.BOTH, VariableTypes.UNSIGNED, 0L)
+          .restricted();
 
   /** Read-only, so that a client cannot make the server write to a file of its choice. */
   public static final SystemVariable<String> FILE =

@@ -1,7 +1,9 @@
 package io.polarj.sql.metadata.variable;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.account.Privilege;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -30,10 +32,12 @@ public final class SystemVariable<T> {
   enum Trait {
     IN_PLAN_KEY,
     HINTABLE,
-    RESTRICTED,
     /** Release 0.4 does not know the name. */
     NEW_IN_0_5
   }
+
+  static final List<Privilege> ADMINISTRATORS =
+      List.of(Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN, Privilege.SESSION_VARIABLES_ADMIN);
 
   private final String name;
   private final VariableScope scope;
@@ -41,12 +45,14 @@ public final class SystemVariable<T> {
   private final VariableType<T> type;
   private final T initial;
   private final Set<Trait> traits;
+  private final List<Privilege> privileges;
   private final Predicate<T> newValues;
   private final BiFunction<VariableValues, T, VariableValues> linked;
 
   private SystemVariable(
       SystemVariable<T> base,
       Set<Trait> traits,
+      List<Privilege> privileges,
       Predicate<T> newValues,
       BiFunction<VariableValues, T, VariableValues> linked) {
     this.name = base.name;
@@ -55,6 +61,7 @@ public final class SystemVariable<T> {
     this.type = base.type;
     this.initial = base.initial;
     this.traits = traits;
+    this.privileges = privileges;
     this.newValues = newValues;
     this.linked = linked;
   }
@@ -67,6 +74,7 @@ public final class SystemVariable<T> {
     this.type = type;
     this.initial = initial;
     this.traits = Set.of();
+    this.privileges = List.of();
     this.newValues = _ -> false;
     this.linked = (values, _) -> values;
   }
@@ -89,7 +97,7 @@ public final class SystemVariable<T> {
   private SystemVariable<T> with(Trait trait) {
     Set<Trait> more = EnumSet.of(trait);
     more.addAll(traits);
-    return new SystemVariable<>(this, more, newValues, linked);
+    return new SystemVariable<>(this, more, privileges, newValues, linked);
   }
 
   /** Declares that parsing, binding or planning reads the variable, so it keys cached plans. */
@@ -104,7 +112,12 @@ public final class SystemVariable<T> {
 
   /** Declares that a session needs SESSION_VARIABLES_ADMIN to change its value. */
   SystemVariable<T> restricted() {
-    return with(Trait.RESTRICTED);
+    return restrictedTo(ADMINISTRATORS);
+  }
+
+  /** Declares that a session needs one of the privileges to change its value. */
+  SystemVariable<T> restrictedTo(List<Privilege> alternatives) {
+    return new SystemVariable<>(this, traits, alternatives, newValues, linked);
   }
 
   /** Declares that release 0.4 does not have the variable. */
@@ -119,12 +132,12 @@ public final class SystemVariable<T> {
 
   /** Declares the values that release 0.4 refuses. */
   SystemVariable<T> newValues(Predicate<T> refused) {
-    return new SystemVariable<>(this, traits, refused, linked);
+    return new SystemVariable<>(this, traits, privileges, refused, linked);
   }
 
   /** Declares the changes to other variables that accompany an assignment to this one. */
   SystemVariable<T> alsoSets(BiFunction<VariableValues, T, VariableValues> changes) {
-    return new SystemVariable<>(this, traits, newValues, changes);
+    return new SystemVariable<>(this, traits, privileges, newValues, changes);
   }
 
   public String name() {
@@ -156,7 +169,12 @@ public final class SystemVariable<T> {
   }
 
   public boolean isRestricted() {
-    return traits.contains(Trait.RESTRICTED);
+    return !privileges.isEmpty();
+  }
+
+  /** A session needs one of these to change the value of a restricted variable. */
+  public List<Privilege> privileges() {
+    return privileges;
   }
 
   /** Whether only the releases from 0.5 on know the name. */

@@ -1,5 +1,6 @@
 package io.polarj.sql.metadata.variable;
 
+import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.variable.SystemVariable.Support;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,11 +86,25 @@ final class UnusedVariables {
         new SystemVariable<>(name, VariableScope.valueOf(fields.get(1)), support, type, initial);
     List<String> traits = fields.size() > 4 ? List.of(fields.get(4).split(" ")) : List.of();
     variable = traits.contains("hint") ? variable.hintable() : variable;
-    variable = traits.contains("admin") ? variable.restricted() : variable;
+    variable = variable.restrictedTo(privileges(traits));
     if (traits.contains("0.4-default")) {
       return variable.newValues();
     }
     return traits.contains("0.4") ? variable : variable.newName();
+  }
+
+  private static List<Privilege> privileges(List<String> traits) {
+    List<Privilege> privileges = new ArrayList<>();
+    if (traits.contains("admin")) {
+      privileges.addAll(SystemVariable.ADMINISTRATORS);
+    }
+    if (traits.contains("applier")) {
+      privileges.add(Privilege.REPLICATION_APPLIER);
+    }
+    if (traits.contains("file")) {
+      privileges.add(Privilege.FILE);
+    }
+    return List.copyOf(privileges);
   }
 
   private static @Nullable Object value(String text) {

@@ -104,7 +104,7 @@ public final class Variables {
   public static final SystemVariable<Boolean> REQUIRE_SECURE_TRANSPORT =
       declare(implemented("require_secure_transport", GLOBAL, BOOLEAN, false));
   public static final SystemVariable<Long> PSEUDO_THREAD_ID =
-      declare(implemented("pseudo_thread_id", SESSION, integer(0, 0xffff_ffffL), 0L));
+      declare(implemented("pseudo_thread_id", SESSION, integer(0, 0xffff_ffffL), 0L).restricted());
 
   // Queries
   public static final SystemVariable<Long> SQL_SELECT_LIMIT =

@@ -39,16 +39,9 @@ record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
     }
     T value = value(variable, given, session.variables().values(), session.variables().defaults());
     if (variable.isRestricted() && !Objects.equals(value, session.variable(variable))) {
-      requireAdministrator();
+      session.privileges().requireGlobal(variable.privileges().toArray(Privilege[]::new));
     }
     return value;
-  }
-
-  void requireAdministrator() {
-    session
-        .privileges()
-        .requireGlobal(
-            Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN, Privilege.SESSION_VARIABLES_ADMIN);
   }
 
   private <T> T value(

@@ -6,7 +6,6 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.BinlogVariables;
 import io.polarj.sql.metadata.variable.CharsetVariables;
-import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableScope;
@@ -139,8 +138,6 @@ public final class VariableAssignments implements AutoCloseable {
       commits |= (Boolean) value && !session.variable(Variables.AUTOCOMMIT);
     } else if (variable == BinlogVariables.SQL_LOG_BIN) {
       session.binlog().requireSwitchable();
-    } else if (variable == MemoryVariables.CONNECTION_LIMIT) {
-      values.requireAdministrator();
     } else if (variable == Variables.LAST_INSERT_ID) {
       changes.add(() -> session.counters().lastInsertId((Long) value));
     } else if (variable == ReplicationVariables.COMMIT_POSITION) {

@@ -3,6 +3,7 @@ package io.polarj.sql.metadata.variable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.reference.PrivateMysql;
+import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.protocol.ServerFixture;
 import io.polarj.sql.protocol.TrackingClient;
 import java.io.IOException;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares every system variable with MySQL 8.4: its scope, its values and its use in SET_VAR. Also
- * confirms the answers of the script for session tracking.
+ * Compares every system variable with MySQL 8.4: its scope, its values, the privileges that it
+ * needs and its use in SET_VAR. Also confirms the answers of the script for session tracking.
  */
 @Tag("system")
 @Tag("nightly")
@@ -42,6 +43,12 @@ class VariablesOnMysqlTest {
               + "|innodb_tmpdir|max_allowed_packet|max_user_connections|net_buffer_length"
               + "|max_(insert_)?delayed_threads|sql_mode");
 
+  /** MySQL restricts these, but PolarJ does not, or not always. The manual lists them. */
+  private static final Pattern OTHER_RESTRICTIONS =
+      Pattern.compile(
+          "binlog_format|bulk_insert_buffer_size|character_set_(database|filesystem)"
+              + "|innodb_strict_mode|max_error_count|sql_log_bin");
+
   private final List<String> differences = new ArrayList<>();
 
   @Test
@@ -56,6 +63,14 @@ class VariablesOnMysqlTest {
       assertThat(names).hasSizeGreaterThan(600).isSubsetOf(names(own));
       for (String name : names) {
         compare(reference, own, name);
+      }
+      for (Privilege held :
+          List.of(
+              Privilege.PROCESS,
+              Privilege.FILE,
+              Privilege.REPLICATION_APPLIER,
+              Privilege.SESSION_VARIABLES_ADMIN)) {
+        compareRestrictions(reference, mysql.port(), held, names);
       }
       assertThat(
               run(
@@ -91,6 +106,28 @@ class VariablesOnMysqlTest {
     boolean hintable =
         !run(reference, "SELECT /*+ SET_VAR(" + name + " = 1) */ 1").contains("3637");
     expect("SET_VAR of " + name, hintable, VariableCatalog.require(name).isHintable());
+  }
+
+  /** MySQL refuses even the current value of a restricted variable. */
+  private void compareRestrictions(Connection root, int port, Privilege held, List<String> names)
+      throws SQLException {
+    assertThat(run(root, "CREATE USER " + held + "_holder")).isEqualTo("ok");
+    assertThat(run(root, "GRANT %s ON *.* TO %s_holder".formatted(held.sqlName(), held)))
+        .isEqualTo("ok");
+    try (Connection holder =
+        DriverManager.getConnection(
+            "jdbc:mariadb://127.0.0.1:%d/?user=%s_holder".formatted(port, held))) {
+      for (String name : names) {
+        String set = "SET SESSION %s = @@session.%s".formatted(name, name);
+        SystemVariable<?> variable = VariableCatalog.require(name);
+        if (!OTHER_RESTRICTIONS.matcher(name).matches()) {
+          expect(
+              "refusal of " + name + " with " + held,
+              run(holder, set).equals("error 1227"),
+              variable.isRestricted() && !variable.privileges().contains(held));
+        }
+      }
+    }
   }
 
   private void expect(String subject, Object expected, Object actual) {
