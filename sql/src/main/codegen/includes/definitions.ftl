@@ -400,7 +400,6 @@ JAVACODE String portableFrom(Token first)
         if (each.kind == CONCAT) {
             unsupported("|| as CONCAT in a table definition");
         }
-        require(each.kind != HOOK);
         tokens.add((io.polarj.sql.lex.Token) each.getValue());
     }
     return io.polarj.sql.lex.PortableText.of(getOriginalSql(), tokens);

@@ -184,3 +184,108 @@ PREPARE s FROM 'SELECT {d ?} AS d, CHAR(? USING utf8mb4) AS c, GET_FORMAT(DATE, 
 EXECUTE s USING @day, @code, @format;
 = d | c | f
 = 2024-01-02 | A | %m.%d.%Y
+
+# A table's definition stores no placeholder. These fail when they are prepared.
+CREATE TABLE plain (a INT CHECK (a > 0));
+= rows 0
+CREATE TABLE parts (a INT) PARTITION BY RANGE (a) (PARTITION p VALUES LESS THAN (5));
+= rows 0
+PREPARE s FROM 'CREATE TABLE n (a INT DEFAULT (? + 1))';
+= error 3769 HY000: Default value expression of column 'a' contains a disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT DEFAULT (?)) SELECT 9 AS a';
+= error 3769 HY000: Default value expression of column 'a' contains a disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT, b INT AS (a + ?) STORED)';
+= error 3102 HY000: Expression of generated column 'b' contains a disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT CHECK (a > ?), b INT AS (?))';
+= error 3102 HY000: Expression of generated column 'b' contains a disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT) PARTITION BY RANGE (a) (PARTITION p VALUES LESS THAN (? + 1))';
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'CREATE TABLE n (a INT) PARTITION BY LIST COLUMNS (a) (PARTITION p VALUES IN (1, ?))';
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'ALTER TABLE missing ADD b INT DEFAULT (?)';
+= error 3769 HY000: Default value expression of column 'b' contains a disallowed function.
+PREPARE s FROM 'ALTER TABLE plain MODIFY a INT DEFAULT (?)';
+= error 3769 HY000: Default value expression of column 'a' contains a disallowed function.
+PREPARE s FROM 'ALTER TABLE plain ADD b INT AS (a + ?)';
+= error 3102 HY000: Expression of generated column 'b' contains a disallowed function.
+PREPARE s FROM 'ALTER TABLE parts ADD PARTITION (PARTITION q VALUES LESS THAN (?))';
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'ALTER TABLE parts REORGANIZE PARTITION p INTO (PARTITION q VALUES LESS THAN (?))';
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'CREATE TABLE n (a INT DEFAULT ?)';
+= error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '?)' at line 1
+
+# These fail when they are executed.
+PREPARE s FROM 'CREATE TABLE n (a INT, CHECK (a > ?))';
+= rows 0
+EXECUTE s USING @one;
+= error 3815 HY000: An expression of a check constraint 'n_chk_1' contains disallowed function.
+EXECUTE s USING @text;
+= error 3815 HY000: An expression of a check constraint 'n_chk_1' contains disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT CHECK (a > 0) CHECK (a + ?))';
+= rows 0
+EXECUTE s USING @one;
+= error 3812 HY000: An expression of non-boolean type specified to a check constraint 'n_chk_2'.
+PREPARE s FROM 'CREATE TEMPORARY TABLE n (a INT, CONSTRAINT c CHECK (a > ?) NOT ENFORCED)';
+= rows 0
+EXECUTE s USING @one;
+= error 3815 HY000: An expression of a check constraint 'c' contains disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT, CHECK (a > ?)) SELECT 9 AS a';
+= rows 0
+EXECUTE s USING @text;
+= error 3815 HY000: An expression of a check constraint 'n_chk_1' contains disallowed function.
+PREPARE s FROM 'CREATE TABLE IF NOT EXISTS plain (a INT, CHECK (a > ?))';
+= rows 0
+EXECUTE s USING @one;
+= error 3815 HY000: An expression of a check constraint 'plain_chk_1' contains disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT, KEY ((a + ?)))';
+= rows 0
+EXECUTE s USING @one;
+= error 3758 HY000: Expression of functional index 'functional_index' contains a disallowed function.
+PREPARE s FROM 'CREATE TABLE n (a INT) PARTITION BY HASH (a + ?) PARTITIONS 2';
+= rows 0
+EXECUTE s USING @one;
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'CREATE TABLE n (a INT) PARTITION BY HASH (a + ?) SELECT 9 AS a';
+= rows 0
+EXECUTE s USING @text;
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'CREATE TABLE n (a INT) PARTITION BY RANGE (a) SUBPARTITION BY HASH (a + ?) (PARTITION p VALUES LESS THAN (5))';
+= rows 0
+EXECUTE s USING @one;
+= error 1564 HY000: This partition function is not allowed
+PREPARE s FROM 'ALTER TABLE plain ADD b INT CHECK (b > ?)';
+= rows 0
+EXECUTE s USING @one;
+= error 3815 HY000: An expression of a check constraint 'plain_chk_2' contains disallowed function.
+PREPARE s FROM 'ALTER TABLE missing ADD CHECK (a > ?)';
+= rows 0
+EXECUTE s USING @one;
+= error 1146 42S02: Table 'placeholders.missing' doesn't exist
+PREPARE s FROM 'ALTER TABLE plain ALTER a SET DEFAULT (?)';
+= rows 0
+EXECUTE s USING @one;
+= error 3769 HY000: Default value expression of column 'a' contains a disallowed function.
+PREPARE s FROM 'ALTER TABLE plain ADD KEY k ((a + ?))';
+= rows 0
+EXECUTE s USING @one;
+= error 3758 HY000: Expression of functional index 'k' contains a disallowed function.
+PREPARE s FROM 'CREATE INDEX k ON plain ((a + ?))';
+= rows 0
+EXECUTE s USING @one;
+= error 3758 HY000: Expression of functional index 'k' contains a disallowed function.
+PREPARE s FROM 'ALTER TABLE plain PARTITION BY HASH (a + ?)';
+= rows 0
+EXECUTE s USING @one;
+= error 1564 HY000: This partition function is not allowed
+SELECT * FROM n;
+= error 1146 42S02: Table 'placeholders.n' doesn't exist
+
+# In a string or a comment, a question mark is no placeholder.
+PREPARE s FROM 'CREATE TABLE n (a TEXT DEFAULT (''?'') CHECK (a <> ''??'' /* ? */)) SELECT ? AS b';
+= rows 0
+EXECUTE s USING @one;
+= rows 1
+SELECT a, b FROM n;
+= a | b
+= ? | 1

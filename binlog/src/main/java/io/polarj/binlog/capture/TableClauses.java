@@ -14,17 +14,11 @@ import io.polarj.sql.parse.ast.Statement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Rewrites the keys, constraints, methods and partitions of table DDL for MySQL. */
 record TableClauses(StatementText text, Outline outline) {
   private static final int MAX_COMMENT_LENGTH = 1024;
-
-  /** The operators and functions whose result MySQL considers a condition. */
-  private static final Pattern PREDICATE =
-      Pattern.compile(
-          "(?i)[<>]=?|=|<=?>|AND|X?OR|NOT|(NOT|IS|BETWEEN) .*|IN|LIKE|REGEXP(_LIKE)?|JSON_(SCHEMA_)?VALID");
 
   /** Makes MySQL's parser accept the clauses. */
   void correctSyntax() {
@@ -51,9 +45,7 @@ record TableClauses(StatementText text, Outline outline) {
     int first = text.first(span);
     int last = text.last(span);
     List<Token> tokens = IntStream.rangeClosed(first, last).mapToObj(text::at).toList();
-    if (!PREDICATE
-        .matcher(MySqlParser.outermostOperator(PortableText.of(outline.text(), tokens)))
-        .matches()) {
+    if (!MySqlParser.isPredicate(PortableText.of(outline.text(), tokens))) {
       text.insertBefore(first, "(");
       text.insertAfter(last, " <> 0)");
     }

@@ -8,6 +8,7 @@ import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.admin.ShowStatement;
 import io.polarj.sql.exec.admin.SystemTableWrites;
+import io.polarj.sql.exec.ddl.DefinitionPlaceholders;
 import io.polarj.sql.metadata.variable.VariableCatalog;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Assignment;
@@ -37,6 +38,13 @@ record StatementPreparer(SqlEngine engine, Session session) {
         requireUpgrade();
       }
       return engine.prepareUnchecked(session, parsed, describe(command, parsed.parameterCount()));
+    }
+    if (parsed.statement() instanceof Statement.Ddl ddl) {
+      DefinitionPlaceholders placeholders = DefinitionPlaceholders.of(ddl);
+      placeholders.checkPreparation();
+      if (placeholders.exist()) {
+        requireUpgrade();
+      }
     }
     try {
       return engine.prepare(session, parsed);

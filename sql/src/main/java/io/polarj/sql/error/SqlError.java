@@ -562,6 +562,10 @@ public enum SqlError implements ErrorCode {
       "HY000",
       "Failed to add the foreign key constraint. Missing unique key for constraint '%s' in the"
           + " referenced table '%s'"),
+  CHECK_NOT_BOOLEAN(
+      3812, "HY000", "An expression of non-boolean type specified to a check constraint '%s'."),
+  CHECK_DISALLOWED(
+      3815, "HY000", "An expression of a check constraint '%s' contains disallowed function."),
   CHECK_REFERS_AUTO_INCREMENT(
       3818, "HY000", "Check constraint '%s' cannot refer to an auto-increment column."),
   CHECK_CONSTRAINT_NOT_FOUND(3821, "HY000", "Check constraint '%s' is not found in the table."),

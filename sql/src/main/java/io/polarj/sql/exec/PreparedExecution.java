@@ -1,5 +1,6 @@
 package io.polarj.sql.exec;
 
+import io.polarj.sql.bind.Binder;
 import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.ParameterContext;
@@ -22,7 +23,10 @@ final class PreparedExecution implements PlanRunner.PlanSource {
     this.session = session;
     this.statement = statement;
     this.given = given;
-    this.values = needContexts(given) ? new Object[given.length] : given;
+    this.values =
+        Binder.binds(statement.statement()) && needContexts(given)
+            ? new Object[given.length]
+            : given;
   }
 
   /** The array that holds the values for the most recent plan. */

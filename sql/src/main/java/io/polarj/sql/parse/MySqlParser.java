@@ -7,6 +7,7 @@ import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 
@@ -15,6 +16,11 @@ import org.apache.calcite.sql.SqlNode;
  * Throws {@code SqlError.PARSE} with MySQL's message. Stateless.
  */
 public final class MySqlParser {
+  /** The operators and functions whose result MySQL considers a condition. */
+  private static final Pattern PREDICATE =
+      Pattern.compile(
+          "(?i)[<>]=?|=|<=?>|AND|X?OR|NOT|(NOT|IS|BETWEEN) .*|IN|LIKE|REGEXP(_LIKE)?|JSON_(SCHEMA_)?VALID");
+
   private MySqlParser() {}
 
   /** A statement, its number of {@code ?} placeholders, and its text. */
@@ -75,8 +81,9 @@ public final class MySqlParser {
     return script.next(options.lexer(), rest -> ProgramDdlParser.length(rest, options));
   }
 
-  /** The name of the operator or function that gives an expression its value, or empty. */
-  public static String outermostOperator(String expression) {
-    return parseExpression(expression) instanceof SqlCall call ? call.getOperator().getName() : "";
+  /** Whether MySQL takes an expression for a boolean, which it requires of a CHECK. */
+  public static boolean isPredicate(String expression) {
+    return parseExpression(expression) instanceof SqlCall call
+        && PREDICATE.matcher(call.getOperator().getName()).matches();
   }
 }

@@ -115,10 +115,6 @@ final class PartitionParser {
   private String expression() {
     int mark = tokens.mark();
     tokens.expressionText();
-    if (tokens.parametersFrom(mark) > 0) {
-      tokens.rewind(mark);
-      throw tokens.syntaxError();
-    }
     return tokens.portableTextFrom(mark);
   }
 

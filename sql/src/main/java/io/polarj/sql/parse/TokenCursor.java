@@ -141,7 +141,7 @@ final class TokenCursor {
     return PortableText.of(sql, read);
   }
 
-  int parametersFrom(int mark) {
+  private int parametersFrom(int mark) {
     return parametersBefore(position) - parametersBefore(mark);
   }
 

@@ -133,6 +133,7 @@ class PlaceholdersTest {
     try (ServerFixture old = ServerFixture.start(directory, FormatLevel.V0_4);
         Connection connection = connect(old, "root")) {
       assertFails(1295, connection, "SET @a = ?", 1);
+      assertFails(1295, connection, "CREATE TABLE test.n (a INT CHECK (a > ?))", 1);
     }
   }
 }

@@ -190,6 +190,7 @@ public final class DdlExecutor {
 
   private void createTable(CreateTable written) {
     String schema = schema(written.name());
+    DefinitionPlaceholders.of(written).checkExecution();
     Store store = Store.declared(written.temporary());
     if (!absent(store, schema, written.name().name(), written.ifNotExists())) {
       return;
@@ -361,6 +362,7 @@ public final class DdlExecutor {
 
   private long alter(TableName name, List<AlterAction> actions, AlterMethod method) {
     TableDef table = existing(name);
+    new DefinitionPlaceholders(table.name(), actions, table.constraints()).checkExecution();
     switch (PartitionAction.of(actions)) {
       case null -> {}
       case PartitionAction.Repartition _ -> {}

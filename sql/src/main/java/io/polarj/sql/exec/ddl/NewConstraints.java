@@ -2,7 +2,6 @@ package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.ObjectName;
-import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
@@ -30,18 +29,21 @@ final class NewConstraints {
   /** Generated names are numbered after those in {@code existing}. */
   static List<Constraint> complete(
       List<Constraint> written, List<Constraint> existing, TableDef table, Catalog catalog) {
+    List<Constraint> resolved =
+        written.stream()
+            .map(given -> given instanceof ForeignKey key ? resolved(key, table, catalog) : given)
+            .toList();
+    return named(resolved, existing, table.name());
+  }
+
+  static List<Constraint> named(List<Constraint> written, List<Constraint> existing, String table) {
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     written.stream().map(Constraint::name).filter(Objects::nonNull).forEach(names::add);
     Map<String, Long> numbers = new HashMap<>();
     List<Constraint> completed = new ArrayList<>();
-    for (Constraint given : written) {
-      Constraint constraint =
-          switch (given) {
-            case CheckConstraint check -> check;
-            case ForeignKey key -> resolved(key, table, catalog);
-          };
+    for (Constraint constraint : written) {
       if (constraint.name() == null) {
-        String prefix = constraint.generatedNamePrefix(table.name());
+        String prefix = constraint.generatedNamePrefix(table);
         long number = numbers.computeIfAbsent(prefix, _ -> highestNumber(prefix, existing)) + 1;
         while (names.contains(prefix + number)) {
           number++;
