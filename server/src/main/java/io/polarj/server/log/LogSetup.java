@@ -44,6 +44,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "io.polarj.polarctrl.state.repair.Mover",
           "io.polarj.polarctrl.state.repair.MovePlanner",
           "io.polarj.polarctrl.state.Operator",
+          "io.polarj.storage.chunkserver.Departure",
           "io.polarj.storage.chunkserver.Group",
           "io.polarj.storage.chunkserver.LeadershipTransfers",
           "io.polarj.replication.failover",

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,19 +46,29 @@ public final class ChunkServerRole implements Role {
   private static final long MIN_CHUNK_STATE_BYTES = 4 << 20;
 
   private static final Duration RELEASE_LIMIT = Duration.ofSeconds(15);
+  private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(5);
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
 
   private final ThreadLoop loop;
   private final boolean ownsLoop;
   private final Network network;
   private final ChunkServerConfig config;
+
+  /** Whether the other copies of its chunks keep running when this host stops. */
+  private final boolean hasSuccessors;
+
   private final ArrayDeque<Runnable> closers = new ArrayDeque<>();
   private volatile String refusal = "";
   private DiskReplacement replacement;
   private ChunkServer serving;
 
   private ChunkServerRole(
-      ThreadLoop loop, boolean ownsLoop, Network network, ChunkServerConfig config) {
+      ThreadLoop loop,
+      boolean ownsLoop,
+      Network network,
+      ChunkServerConfig config,
+      boolean hasSuccessors) {
+    this.hasSuccessors = hasSuccessors;
     this.loop = loop;
     this.ownsLoop = ownsLoop;
     this.network = network;
@@ -145,7 +156,9 @@ public final class ChunkServerRole implements Role {
               builder.quiesceMillis =
                   Math.toIntExact(settings.get(RaftKeys.RAFT_QUIESCE).toMillis());
             });
-    ChunkServerRole role = new ChunkServerRole(loop, shared == null, network, config);
+    ChunkServerRole role =
+        new ChunkServerRole(
+            loop, shared == null, network, config, !cluster.hosts().otherAddresses().isEmpty());
     Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
     KnownDisks known = new KnownDisks(dataDirectory, cluster);
     Runnable open =
@@ -397,25 +410,36 @@ public final class ChunkServerRole implements Role {
     if (replacement != null) {
       replacement.close();
     }
-    releaseSpace();
+    prepareStop();
     stop(0);
     if (ownsLoop) {
       loop.close();
     }
   }
 
-  private void releaseSpace() {
+  private void prepareStop() {
     ChunkServer server = serving;
     serving = null;
     if (server == null) {
       return;
     }
-    CompletableFuture<Void> released = new CompletableFuture<>();
-    loop.execute(() -> server.releaseSpace(() -> released.complete(null)));
+    attempt("releasing free blocks to the host", server::releaseSpace, RELEASE_LIMIT);
+    if (hasSuccessors) {
+      attempt(
+          "transferring leadership",
+          done -> server.handOverLeadership(HANDOVER_LIMIT.toNanos(), done),
+          HANDOVER_LIMIT.multipliedBy(2));
+    }
+  }
+
+  /** Runs a step on the loop, and waits until it calls back. */
+  private void attempt(String what, Consumer<Runnable> step, Duration limit) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    loop.execute(() -> step.accept(() -> done.complete(null)));
     try {
-      Await.done("releasing free blocks to the host", released, RELEASE_LIMIT);
+      Await.done(what, done, limit);
     } catch (StartException e) {
-      LOG.warn("chunkserver {}: {}; the next start continues", config.node(), e.getMessage());
+      LOG.warn("chunkserver {}: {}; it stops all the same", config.node(), e.getMessage());
     }
   }
 

@@ -189,6 +189,15 @@ public final class ChunkServer {
     loop.schedule(delayNanos, () -> disk.releaseSpace(done));
   }
 
+  /** Transfers the leadership of its chunks for at most that long, before a planned stop. */
+  public void handOverLeadership(long limitNanos, Runnable done) {
+    if (disk == null || closed) {
+      done.run();
+    } else {
+      new Departure(config, loop, groups.values(), limitNanos, done).step();
+    }
+  }
+
   /** Stops at once. Acknowledged writes are already durable. The caller closes the device. */
   public void close() {
     closed = true;
