@@ -12,6 +12,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
@@ -94,7 +95,7 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   public void update(TopologyView view) {
-    shared.backends().update(view);
+    shared.backends().update(view, SystemClock.INSTANCE.nanoTime());
     clients.forEach(ClientHandler::requestTick);
   }
 

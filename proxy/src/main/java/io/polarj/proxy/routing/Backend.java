@@ -40,8 +40,13 @@ public final class Backend {
   }
 
   boolean available(long nowNanos) {
+    return state == State.SERVING && !backsOff(nowNanos);
+  }
+
+  /** Whether a link has failed too recently for another attempt. */
+  boolean backsOff(long nowNanos) {
     long backoff = primary ? PRIMARY_BACKOFF_NANOS : REPLICA_BACKOFF_NANOS;
-    return state == State.SERVING && (failedAtNanos == null || nowNanos - failedAtNanos >= backoff);
+    return failedAtNanos != null && nowNanos - failedAtNanos < backoff;
   }
 
   void failed(long nowNanos) {

@@ -12,10 +12,14 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The nodes of the cluster as the proxy sees them, and the load balancer. Thread-safe. */
 public final class Backends {
+  /** An active PolarCtrl sends at least two views in this time. */
+  static final long STALE_VIEW_NANOS = 600_000_000L;
+
   private final long primaryWaitNanos;
   private final LongAdder primaryCommands = new LongAdder();
   private final LongAdder replicaCommands = new LongAdder();
   private Appointment appointment;
+  private volatile long viewNanos;
   private volatile Backend primary;
   private volatile List<Backend> replicas = List.of();
 
@@ -29,11 +33,12 @@ public final class Backends {
   }
 
   /** Only one thread may call this. */
-  public void update(TopologyView view) {
+  public void update(TopologyView view, long nowNanos) {
     Appointment next = view.topology().appointment();
     if (appointment != null && next.term() < appointment.term()) {
       return; // PolarCtrl has lost its database and is relearning the topology.
     }
+    viewNanos = nowNanos;
     if (!next.equals(appointment)) {
       if (primary != null) {
         primary.state = State.GONE;
@@ -74,10 +79,17 @@ public final class Backends {
         : State.PAUSED;
   }
 
-  /** Null unless the primary takes new links. */
+  /**
+   * Null unless the primary takes new links. While PolarCtrl is silent, it cannot report the end of
+   * a promotion. The appointed node is then tried anyway, and refuses links until it serves.
+   */
   Backend primary(long nowNanos) {
     Backend current = primary;
-    return current != null && current.available(nowNanos) ? current : null;
+    if (current == null) {
+      return null;
+    }
+    boolean stale = nowNanos - viewNanos > STALE_VIEW_NANOS;
+    return current.available(nowNanos) || (stale && !current.backsOff(nowNanos)) ? current : null;
   }
 
   /** The available replica with the least load, or null. {@code turn} decides among equals. */

@@ -200,7 +200,11 @@ final class ProxySessionTest {
 
   /** An empty primary name leaves the post vacant. */
   private void topology(String primary, String... replicas) {
-    Map<String, MemberState> states = new HashMap<>(Map.of(primary, MemberState.PRIMARY));
+    topology(MemberState.PRIMARY, primary, replicas);
+  }
+
+  private void topology(MemberState state, String primary, String... replicas) {
+    Map<String, MemberState> states = new HashMap<>(Map.of(primary, state));
     Stream.of(replicas).forEach(name -> states.put(name, MemberState.REPLICA));
     Address none = new Address("", 0);
     List<Member> members =
@@ -209,7 +213,8 @@ final class ProxySessionTest {
             .toList();
     Appointment appointment = new Appointment(term, primary, primary.isEmpty() ? 0 : 1, 0);
     backends.update(
-        new TopologyView(0, 0, new Topology("db", appointment, members), 0, 0, false, states));
+        new TopologyView(0, 0, new Topology("db", appointment, members), 0, 0, false, states),
+        nanos);
     if (client != null) {
       client.tick();
     }
@@ -227,6 +232,25 @@ final class ProxySessionTest {
 
   private static StateChange set(StateKey key, int value) {
     return new StateChange(key, new byte[] {(byte) value});
+  }
+
+  @Test
+  void aPromotedNodeIsFoundWithoutPolarCtrl() {
+    client.query("INSERT").report(Outcome.LEAVING, IDLE);
+    term++;
+    topology(MemberState.PROMOTING, "b");
+    elapse(Backends.STALE_VIEW_NANOS / 2);
+    topology(MemberState.PROMOTING, "b");
+    elapse(Backends.STALE_VIEW_NANOS / 2);
+    assertThat(client.links).as("while PolarCtrl reports").isEmpty();
+
+    client.acceptsLinks = false;
+    elapse(Backends.STALE_VIEW_NANOS);
+    client.links.getFirst().breaks();
+    client.acceptsLinks = true;
+    elapse(Backends.STALE_VIEW_NANOS);
+    assertThat(client.executed).containsExactly("a:INSERT", "b:INSERT");
+    assertThat(client.received).isEmpty();
   }
 
   @Test
