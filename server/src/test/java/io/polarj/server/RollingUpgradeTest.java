@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three hosts from an earlier release under verified load. {@code .ci/rolling-upgrade}
- * builds that release and runs this test.
+ * Upgrades three hosts from an earlier release under a verified load on all proxies. {@code
+ * .ci/rolling-upgrade} builds that release and runs this test.
  */
 @Tag("upgrade")
 @Tag("exclusive")
@@ -50,7 +50,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
     topology = root.resolve("topology.conf");
     try {
       startPreviousRelease();
-      load = new TransferLoad(site);
+      load = new TransferLoad(site.hosts.stream().map(host -> site.url(host, PROXY_PORT)).toList());
       useSql("created");
       TestHost first = site.hosts.getFirst();
       restart(first, "upgraded", first::useCurrentRelease);

@@ -78,6 +78,12 @@ public sealed interface TopologyMessage extends Message {
     public Optional<Member> servingPrimary() {
       return topology.primary().filter(member -> states.get(member.name()) == MemberState.PRIMARY);
     }
+
+    /** Whether another node serves as the primary, or the post is vacant for lack of candidates. */
+    public boolean settledWithout(String node) {
+      return topology.appointment().vacant()
+          || servingPrimary().filter(primary -> !primary.name().equals(node)).isPresent();
+    }
   }
 
   /**

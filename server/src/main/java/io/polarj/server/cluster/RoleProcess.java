@@ -32,7 +32,7 @@ final class RoleProcess implements Role {
   static final Duration STOP_STALL_LIMIT = Duration.ofSeconds(30);
   private static final String READY = "ready ";
 
-  /** Leaves the processors to a database node's successor before the node restarts. */
+  /** Leaves the processors to the first statements of a database node's successor. */
   private static final long FAILOVER_PAUSE_MILLIS = 1_000;
 
   private final String name;
@@ -48,7 +48,10 @@ final class RoleProcess implements Role {
   private volatile boolean serving;
   private volatile String lastLine = "";
 
-  /** For a database node: {@code onExit} gets the pid of each process that exits unexpectedly. */
+  /**
+   * For a database node: {@code onExit} gets the pid of each process that exits unexpectedly, and
+   * may delay the restart.
+   */
   RoleProcess(String name, List<String> command, Path logDirectory, LongConsumer onExit) {
     this.onExit = onExit;
     this.name = name;
@@ -103,12 +106,12 @@ final class RoleProcess implements Role {
           firstReady.completeExceptionally(new IOException(lastLine.isEmpty() ? end : lastLine));
           return;
         }
+        LOG.warn("{} ended: {}; it is started again", name, end);
+        long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         if (onExit != null) {
           process.waitFor();
           onExit.accept(process.pid());
         }
-        LOG.warn("{} ended: {}; it is started again", name, end);
-        long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         TimeUnit.MILLISECONDS.sleep(
             onExit != null && becameReady
                 ? FAILOVER_PAUSE_MILLIS

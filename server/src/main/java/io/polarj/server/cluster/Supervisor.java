@@ -14,6 +14,7 @@ import io.polarj.server.route.Handoff;
 import io.polarj.server.route.RelayHandoff;
 import io.polarj.server.route.TopologyRoutes;
 import io.polarj.server.standby.StandbySetup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Supervisor implements Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+  private static final Duration SUCCESSOR_LIMIT = Duration.ofSeconds(10);
 
   private final HostPlan plan;
   private final ClusterIdentity cluster;
@@ -119,8 +122,14 @@ final class Supervisor implements Cluster {
     if (!specs.isEmpty()) {
       String names = specs.stream().map(RoleSpec::name).collect(Collectors.joining(", "));
       progress.accept(names);
-      waits.retry(names, () -> announce(nodes.start(specs, topology::reportExit)));
+      waits.retry(names, () -> announce(nodes.start(specs, this::nodeExited)));
     }
+  }
+
+  /** The node restarts when this returns. Until then its successor has the processors. */
+  private void nodeExited(String name, long pid) {
+    topology.reportExit(name, pid);
+    topology.awaitSuccessor(name, SUCCESSOR_LIMIT);
   }
 
   private boolean isLocal(Member member) {
@@ -168,7 +177,7 @@ final class Supervisor implements Cluster {
     try {
       port = plan.choosePort();
       router.listen(port);
-      nodes.start(List.of(plan.node(name, port)), topology::reportExit);
+      nodes.start(List.of(plan.node(name, port)), this::nodeExited);
     } finally {
       if (!nodes.contains(name)) {
         remove(name, port);

@@ -79,22 +79,40 @@ public final class TopologyConnection implements AutoCloseable {
   }
 
   /** Waits for a matching view. Throws {@code StartException} with {@code failure} on timeout. */
-  public synchronized TopologyView await(
-      Predicate<TopologyView> condition, Duration limit, String failure) {
-    long deadline = System.nanoTime() + limit.toNanos();
+  public TopologyView await(Predicate<TopologyView> condition, Duration limit, String failure) {
     try {
-      while (view == null || !condition.test(view)) {
-        long left = deadline - System.nanoTime();
-        if (left <= 0) {
-          throw new StartException(
-              failure + " within " + limit.toSeconds() + " s; see the cluster's log");
-        }
-        TimeUnit.NANOSECONDS.timedWait(this, left);
-      }
-      return view;
+      return poll(condition, limit)
+          .orElseThrow(() ->
+              new StartException(
+                  failure + " within " + limit.toSeconds() + " s; see the cluster's log"));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted while waiting for PolarCtrl", e);
+    }
+  }
+
+  private synchronized Optional<TopologyView> poll(
+      Predicate<TopologyView> condition, Duration limit) throws InterruptedException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    while (view == null || !condition.test(view)) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        return Optional.empty();
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return Optional.of(view);
+  }
+
+  /**
+   * Waits until no successor of a node whose process has exited is being promoted, or for the
+   * limit.
+   */
+  void awaitSuccessor(String exited, Duration limit) {
+    try {
+      var _ = poll(next -> next.settledWithout(exited), limit);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

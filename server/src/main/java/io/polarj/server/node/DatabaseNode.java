@@ -76,6 +76,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   /** The epoch of the promotion in progress, until its mount takes it over. */
   private volatile WriterLease granted;
 
+  private volatile PromotionTimes times;
+
   private DatabaseNode(NodeEnvironment node, Network network) {
     this.node = node;
     this.network = network;
@@ -250,6 +252,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         VolumeAccess.readWrite(
             name, node.cluster(), node.networks(), node.loop(), node.settings(), granted);
     granted = null;
+    times.ended("mount");
     try {
       term =
           new WriterTerm(
@@ -260,8 +263,10 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
                   port.forTerm(lease),
                   lease,
                   replica,
-                  () -> resign(lease, true, "its role is changing")),
+                  () -> resign(lease, true, "its role is changing"),
+                  times),
               front);
+      times.ended("services");
     } catch (RuntimeException e) {
       try (access) {
         throw e;
@@ -325,9 +330,11 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
       if (stopping) {
         return CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"));
       }
+      times = new PromotionTimes(node.loop().clock(), replica.progress().heardAtNanos());
       return WriterLease.acquire(node.loop(), polarCtrl, volumeId, name, true, afterEpoch, () -> {})
           .thenApply(lease -> {
             granted = lease;
+            times.ended("fencing");
             return lease.epoch();
           });
     }
@@ -356,6 +363,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         holders.remove(name);
       }
       term.serve(holders);
+      times.ended("lease wait");
+      LOG.info("the promotion of {} took {}", name, times);
       ready.complete(null);
     }
 

@@ -23,7 +23,9 @@ import org.slf4j.LoggerFactory;
  * Moves a stopping node's clients away, so that proxied sessions see a pause and no error.
  *
  * <ol>
- *   <li>A primary with a serving replica lets its open work finish, and then switches over.
+ *   <li>A primary with a serving replica lets its open work finish, and then switches over. It
+ *       waits until the successor serves: its host's ChunkServers and PolarCtrl stop next, and a
+ *       promotion that loses them waits for timeouts and elections.
  *   <li>A primary that remains in office returns its sessions to the proxies, which wait for the
  *       next primary.
  *   <li>The replica waits until PolarCtrl has withdrawn it, and drains its readers.
@@ -97,13 +99,18 @@ final class PlannedStop {
     // An operator's switchover, or a request whose answer was late, must also run to its end.
     if (refusal.isEmpty() || await(TopologyView::handOver, Duration.ZERO).isPresent()) {
       Duration limit = drainLimit.plus(HANDOVER_MARGIN);
-      waiting(limit, () -> await(next -> !next.topology().appointment().names(self), limit));
+      waiting(
+          "the next primary", limit, () -> await(next -> next.settledWithout(self.name()), limit));
     }
   }
 
   private void waiting(Duration limit, Runnable step) {
+    waiting("open transactions", limit, step);
+  }
+
+  private void waiting(String what, Duration limit, Runnable step) {
     try (StopProgress _ =
-        StopProgress.countDown(node.dataDirectory().resolve("log"), "open transactions", limit)) {
+        StopProgress.countDown(node.dataDirectory().resolve("log"), what, limit)) {
       step.run();
     }
   }

@@ -47,6 +47,7 @@ final class PrimaryService implements WriterService {
     engine =
         openEngine(
             context, cold.writable(node.settings().primaryEngine(node.dataDirectory())), fresh);
+    context.times().engineOpened(engine.diagnostics().scanCost());
     try {
       shipper = RedoSource.start(engine.redo(), engine.bounds(), context.shipping());
       archiver =

@@ -22,7 +22,8 @@ public record WriterContext(
     Network network,
     PrimaryLease lease,
     LocalReplica replica,
-    Runnable resign) {
+    Runnable resign,
+    PromotionTimes times) {
   ShippingSettings shipping() {
     return StandbySetup.shipping(node.cluster(), node.settings(), node.primarySqlAddress(), access);
   }
