@@ -103,7 +103,8 @@ public final class NodeAgent {
   private final NodeHost host;
   private final FailoverTimeout timeout;
   private volatile Member self;
-  private TopologyView view;
+  private volatile long viewNanos;
+  private volatile TopologyView view;
   private Tenure tenure;
   private long term;
   private long servedEpoch;
@@ -144,6 +145,11 @@ public final class NodeAgent {
   /** This node with its current client address. Thread-safe. */
   public Member self() {
     return self;
+  }
+
+  /** Whether PolarCtrl has answered within that time. Thread-safe. */
+  public boolean heardPolarCtrlWithin(long nanos) {
+    return view != null && now() - viewNanos < nanos;
   }
 
   /** Ends the term of the given lease, unless it has ended. PolarCtrl then holds an election. */
@@ -195,6 +201,7 @@ public final class NodeAgent {
       return;
     }
     TopologyView previous = view;
+    viewNanos = now();
     view = next;
     timeout.polarCtrlHeard();
     if (next.topology().appointment().term() != term) {

@@ -396,7 +396,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
       attempt(
           "move its clients away",
           () ->
-              new PlannedStop(node, network, agent.self())
+              new PlannedStop(node, network, agent)
                   .run(() -> server(Endpoint.PRIMARY), replica::server));
     }
     closed = true;

@@ -6,6 +6,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.replication.failover.NodeAgent;
 import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.StopProgress;
 import io.polarj.sql.protocol.MySqlServer;
@@ -36,19 +37,31 @@ import org.slf4j.LoggerFactory;
  */
 final class PlannedStop {
   private static final Logger LOG = LoggerFactory.getLogger(PlannedStop.class);
-  private static final Duration CTRL_LIMIT = Duration.ofSeconds(2);
+  private static final Duration SILENT_CTRL_LIMIT = Duration.ofSeconds(2);
+
+  /**
+   * Clients are served during this wait. Without a switchover, they would pause until this node has
+   * flushed its pages and exited, so a PolarCtrl that is only slow gets more time.
+   */
+  private static final Duration RUNNING_CTRL_LIMIT = Duration.ofSeconds(10);
+
   private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
 
   private final NodeEnvironment node;
   private final Network network;
   private final Member self;
   private final Duration drainLimit;
+  private final Duration ctrlLimit;
   private TopologyView view;
 
-  PlannedStop(NodeEnvironment node, Network network, Member self) {
+  PlannedStop(NodeEnvironment node, Network network, NodeAgent agent) {
     this.node = node;
     this.network = network;
-    this.self = self;
+    self = agent.self();
+    ctrlLimit =
+        agent.heardPolarCtrlWithin(SILENT_CTRL_LIMIT.toNanos())
+            ? RUNNING_CTRL_LIMIT
+            : SILENT_CTRL_LIMIT;
     drainLimit = node.settings().get(FailoverKeys.DRAIN_TIMEOUT);
   }
 
@@ -62,12 +75,13 @@ final class PlannedStop {
             node.cluster().volume(),
             new SecureRandom().nextLong(),
             this::received)) {
-      await(next -> next.states().get(self.name()) != MemberState.REPLICA, CTRL_LIMIT)
+      await(next -> next.states().get(self.name()) != MemberState.REPLICA, ctrlLimit)
           .filter(this::hasSuccessor)
           .ifPresent(current -> handOver(topology, current, primary.get()));
     }
     MySqlServer writer = primary.get();
     if (writer != null) {
+      LOG.info("{} stops without a switchover, so writes wait for the next primary", self.name());
       waiting(drainLimit, () -> writer.drainProxied(drainLimit));
     }
     MySqlServer reader = replica.get();
@@ -91,7 +105,7 @@ final class PlannedStop {
     String refusal =
         answer
             .completeOnTimeout(
-                "PolarCtrl does not answer", CTRL_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                "PolarCtrl does not answer", ctrlLimit.toMillis(), TimeUnit.MILLISECONDS)
             .join();
     if (!refusal.isEmpty()) {
       LOG.info("{} could not request a switchover: {}", self.name(), refusal);

@@ -61,7 +61,10 @@ final class Departure {
     admit(true);
     // If no transfer ends within an election timeout, the stop itself would be as fast.
     boolean stuck = now - progressNanos > raft.electionMaxMillis() * 1_000_000L;
-    if (inTransfer.isEmpty() || stuck || now - deadlineNanos > 0) {
+    // Busy clients learn the new leaders from this node's replies, and PolarCtrl may meanwhile
+    // balance a group back to it.
+    boolean lingers = transferred > 0 && now - progressNanos < 2_000_000L * raft.heartbeatMillis();
+    if ((inTransfer.isEmpty() && !lingers) || stuck || now - deadlineNanos > 0) {
       finish();
     } else {
       inTransfer.forEach(group -> transfer(group.replica()));
@@ -91,7 +94,6 @@ final class Departure {
         node,
         transferred,
         groups.stream().filter(Group::leads).count());
-    // Busy clients learn the new leaders from this node's replies.
-    loop.schedule(transferred == 0 ? 0 : 2_000_000L * raft.heartbeatMillis(), done);
+    done.run();
   }
 }

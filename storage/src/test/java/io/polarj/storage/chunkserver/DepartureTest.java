@@ -49,6 +49,24 @@ final class DepartureTest {
   }
 
   @Test
+  void aChunkThatIsBalancedBackIsTransferredAgain() {
+    VirtualCluster cluster = new VirtualCluster(_ -> {});
+    int leaving = cluster.leader();
+    AtomicBoolean done = new AtomicBoolean();
+    cluster.servers[leaving].handOverLeadership(LIMIT, () -> done.set(true));
+    cluster.loop.advance(SECOND / 20);
+    int successor = cluster.leader();
+    assertThat(successor).isNotEqualTo(leaving);
+    assertThat(done).isFalse();
+    long term = cluster.servers[successor].replica(CHUNK).status().term();
+    cluster.servers[successor].replica(CHUNK).transfer(leaving, _ -> {});
+    cluster.loop.advance(SECOND);
+    assertThat(done).isTrue();
+    assertThat(cluster.leader()).isNotEqualTo(leaving);
+    assertThat(cluster.servers[leaving].replica(CHUNK).status().term()).isGreaterThan(term);
+  }
+
+  @Test
   void theLastNodeDoesNotWaitForItsLimit() {
     VirtualCluster cluster = new VirtualCluster(_ -> {});
     int leader = cluster.leader();
