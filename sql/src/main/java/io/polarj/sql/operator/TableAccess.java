@@ -15,9 +15,11 @@ import io.polarj.sql.session.monitor.StatusCounter;
 import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.value.geometry.GeometryType;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A way to a table's rows: an index, what of it is read, in which direction and under which locks,
@@ -116,15 +118,10 @@ public record TableAccess(
 
   /** An UPDATE skips the rows that it has written since {@code opened}. */
   Scan scan(Execution execution, Object[] outer, Savepoint opened) {
-    countScan(execution);
-    KeyRanges ranges =
-        keys == null
-            ? KeyRanges.of(List.of(KeyRange.ALL), false)
-            : keys.open(outer, execution, reverse, probe(execution, outer));
-    return new Scan(execution, outer, ranges, reverse, opened);
+    return new Scan(execution, outer, beginScan(execution, outer), reverse, opened);
   }
 
-  private void countScan(Execution execution) {
+  private KeyRanges beginScan(Execution execution, Object[] outer) {
     execution.count(
         type == AccessType.SCAN ? StatusCounter.SELECT_SCAN : StatusCounter.HANDLER_READ_KEY);
     if (tableScan) {
@@ -133,13 +130,17 @@ public record TableAccess(
     if (type == AccessType.RANGE) {
       execution.count(StatusCounter.SELECT_RANGE);
     }
+    return keys == null
+        ? KeyRanges.of(List.of(KeyRange.ALL), false)
+        : keys.open(outer, execution, reverse, probe(execution, outer));
   }
 
   /** Reads columns of at least the rows in the ranges, which are of the primary key. */
   public ColumnScan scanColumns(Execution execution, int[] columns) {
-    countScan(execution);
-    List<KeyRange> ranges =
-        keys == null ? List.of(KeyRange.ALL) : keys.ranges(Execution.NO_ROW, execution);
+    List<KeyRange> ranges;
+    try (KeyRanges all = beginScan(execution, Execution.NO_ROW)) {
+      ranges = Stream.iterate(all.next(), Objects::nonNull, _ -> all.next()).toList();
+    }
     return source(execution, Execution.NO_ROW)
         .scanColumns(execution.transaction(), ranges, columns);
   }

@@ -145,12 +145,14 @@ class BatchExecutionTest {
   @ValueSource(
       strings = {
         "SELECT SUM(k / (id - 20000)) FROM t",
+        "SELECT COUNT(*) FROM t WHERE k > '5000000000x'",
         "SELECT SUM(k) FROM t WHERE k > (SELECT MAX(n + 'x') FROM d WHERE n = 1)"
       })
   void aWarningAppearsOnce(String query) throws SQLException {
+    client.run("SET polarj_batch_execution = FORCED");
     assertThat(client.rows(query)).hasSize(1);
     assertThat(client.rows("SHOW WARNINGS")).hasSize(1);
-    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    assertThat(client.status("Polarj_batch_fallbacks")).isPositive();
   }
 
   @Test

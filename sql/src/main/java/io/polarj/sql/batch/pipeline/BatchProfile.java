@@ -15,7 +15,7 @@ public final class BatchProfile {
 
   private static final class Counts {
     final long opened = System.nanoTime();
-    long firstNanos = -1;
+    long firstNanos;
     long lastNanos;
     long rows;
 
