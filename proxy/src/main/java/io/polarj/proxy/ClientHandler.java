@@ -3,7 +3,6 @@ package io.polarj.proxy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,12 +15,13 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
+import io.polarj.proxy.routing.CommitPositions;
 import io.polarj.proxy.routing.ProxySession;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.MemoryPool;
-import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.CompressionCodec;
 import io.polarj.sql.protocol.packet.PacketFramer;
@@ -72,6 +72,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private final Channel client;
   private final Shared shared;
   private final ClientThread thread;
+  private final CommitPositions positions;
   private final List<Link> links = new ArrayList<>();
   private final CompletableFuture<Void> clientClosed = new CompletableFuture<>();
   private final AtomicBoolean tickPending = new AtomicBoolean();
@@ -83,8 +84,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private boolean draining;
   private volatile boolean idle;
 
-  /** {@code thread} is null on a shared loop, which reaches all nodes through sockets. */
-  ClientHandler(Channel client, Shared shared, ClientThread thread) {
+  /**
+   * A client has either its own {@code thread}, or the {@code positions} of a shared loop, which
+   * reaches all nodes through sockets. The other is null.
+   */
+  ClientHandler(Channel client, Shared shared, ClientThread thread, CommitPositions positions) {
+    this.positions = positions;
     this.client = client;
     this.shared = shared;
     this.thread = thread;
@@ -124,6 +129,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private void tick() {
     tickPending.set(false);
     try {
+      if (positions != null) {
+        positions.tick();
+      }
       session.tick();
       throttle();
     } catch (RuntimeException e) {
@@ -198,7 +206,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
       if (link instanceof LocalLink local) {
         local.deliverLater();
       } else if (link instanceof SocketLink socket) {
-        socket.channel.config().setAutoRead(true);
+        socket.reading(true);
       }
     }
   }
@@ -215,7 +223,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     closeAfter(cause, client);
   }
 
-  private static void closeAfter(Throwable cause, Channel channel) {
+  static void closeAfter(Throwable cause, Channel channel) {
     if (cause instanceof IOException || cause instanceof DecoderException) {
       LOG.debug("{} broke", channel, cause);
     } else {
@@ -233,8 +241,35 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
             .find(node)
             .filter(_ -> thread != null)
             .<Link>map(server -> new LocalLink(server, thread, this))
-            .orElseGet(() -> new SocketLink(node)));
+            .orElseGet(() ->
+                new SocketLink(
+                    shared.sockets(),
+                    client.eventLoop(),
+                    node,
+                    this::receivedFromSocket,
+                    this::closed)));
     return links.getLast();
+  }
+
+  private void receivedFromSocket(SocketLink link, LinkFrame frame) {
+    received(link, frame);
+    if (frame instanceof LinkFrame.Data && client.isActive() && !client.isWritable()) {
+      link.reading(false);
+    }
+  }
+
+  @Override
+  public boolean requestCommitPosition(Backend primary) {
+    return positions != null && positions.request(primary, this::commitPositionReceived);
+  }
+
+  private void commitPositionReceived(Position position) {
+    try {
+      session.commitPositionReceived(position);
+      throttle();
+    } catch (RuntimeException e) {
+      closeAfter(e, client);
+    }
   }
 
   /** Data for a client that has gone is refused, so that its statement waits and finds out. */
@@ -299,59 +334,5 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
         draining
             ? client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE)
             : client.close();
-  }
-
-  private final class SocketLink extends ChannelInboundHandlerAdapter implements Link {
-    private final Channel channel;
-
-    /** The frames that wait for the connection; null once it is established. */
-    private List<LinkFrame> early = new ArrayList<>();
-
-    SocketLink(Address node) {
-      EventLoop loop = client.eventLoop();
-      ChannelFuture connected = shared.sockets().connect(loop, node, this);
-      channel = connected.channel();
-      var _ = connected.addListener(_ -> established(connected));
-      var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> closed(this)));
-    }
-
-    private void established(ChannelFuture connected) {
-      if (connected.isSuccess()) {
-        List<LinkFrame> frames = early;
-        early = null;
-        frames.forEach(this::send);
-      } else {
-        closeAfter(connected.cause(), channel);
-      }
-    }
-
-    @Override
-    public void send(LinkFrame frame) {
-      if (early != null) {
-        early.add(frame);
-      } else {
-        LinkCodec.write(channel, frame);
-        channel.flush();
-      }
-    }
-
-    @Override
-    public void close() {
-      var _ = channel.close();
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object frame) {
-      received(this, (LinkFrame) frame);
-      if (frame instanceof LinkFrame.Data && client.isActive() && !client.isWritable()) {
-
-        channel.config().setAutoRead(false);
-      }
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      closeAfter(cause, channel);
-    }
   }
 }

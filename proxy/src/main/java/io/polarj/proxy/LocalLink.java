@@ -173,7 +173,8 @@ final class LocalLink implements SessionIo.Link {
               command.sequence(),
               command.discard(),
               command.aside(),
-              command.changes());
+              command.changes(),
+              command.latestCommit());
       case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice());
       default -> frame;
     };

@@ -16,11 +16,13 @@ import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
+import io.polarj.proxy.routing.CommitPositions;
 import io.polarj.sql.memory.MemoryPool;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +52,7 @@ public final class ProxyServer implements AutoCloseable {
   private final Channel listener;
   private final Set<ClientHandler> clients = ConcurrentHashMap.newKeySet();
   private final Set<ClientThread> threads = ConcurrentHashMap.newKeySet();
+  private final Map<EventLoop, CommitPositions> positions = new ConcurrentHashMap<>();
   private final AtomicLong tickRounds = new AtomicLong();
   private volatile boolean stopping;
 
@@ -113,7 +116,8 @@ public final class ProxyServer implements AutoCloseable {
   private ClientHandler serve(Channel client, EventLoop loop, ClientThread thread) {
     client.config().setOption(ChannelOption.TCP_NODELAY, true);
     client.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    ClientHandler handler = new ClientHandler(client, shared, thread);
+    ClientHandler handler =
+        new ClientHandler(client, shared, thread, thread == null ? positionsOf(loop) : null);
     handler.start(loop);
     clients.add(handler);
     var _ = handler.clientClosed().thenRun(() -> clients.remove(handler));
@@ -121,6 +125,22 @@ public final class ProxyServer implements AutoCloseable {
       handler.disconnect(); // It was accepted just before the port closed.
     }
     return handler;
+  }
+
+  private CommitPositions positionsOf(EventLoop sharedLoop) {
+    return positions.computeIfAbsent(
+        sharedLoop,
+        loop ->
+            new CommitPositions(
+                primary ->
+                    new SocketLink(
+                        shared.sockets(),
+                        loop,
+                        primary.member().replicationAddress(),
+                        positionsOf(loop)::received,
+                        positionsOf(loop)::linkClosed),
+                loop::execute,
+                SystemClock.INSTANCE));
   }
 
   private void serveOnOwnThread(Channel client) {

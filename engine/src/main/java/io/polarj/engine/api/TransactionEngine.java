@@ -72,6 +72,15 @@ public interface TransactionEngine extends EngineInfo {
    */
   void awaitLatestCommit(Duration timeout, Runnable cancelCheck);
 
+  /**
+   * Replaces {@link #awaitLatestCommit} for a caller that has the primary's commit position. Waits
+   * at most a few milliseconds, and returns whether new snapshots include it.
+   */
+  @Internal
+  default boolean tryAwaitCommit(LogPosition latest) {
+    return false;
+  }
+
   /** Whether this is a replica that knows of redo which it has not applied yet. */
   default boolean lagging() {
     return false;

@@ -15,6 +15,9 @@ final class Legs {
     /** Whether the node has accepted the session. */
     boolean ready;
 
+    /** See {@link LinkFrame.Status#strict}, in the node's most recent report. */
+    boolean strict;
+
     /** When the link was opened or last given a command. */
     long usedNanos;
 

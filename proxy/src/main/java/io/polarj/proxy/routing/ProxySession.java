@@ -10,6 +10,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
@@ -20,6 +21,7 @@ import io.polarj.sql.session.transfer.StateChange;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -89,6 +91,9 @@ public final class ProxySession {
   /** The leg with the open transaction or table lock. */
   private Leg holder;
 
+  /** Until the position arrives, the request goes to no node. It could otherwise serve the next. */
+  private boolean positionWanted;
+
   private boolean packetWanted;
   private boolean activityShown;
   private SessionIo.Link cancellation;
@@ -152,6 +157,15 @@ public final class ProxySession {
     advance();
   }
 
+  /** {@link Position#NONE} leaves it to the replica to ask the primary. */
+  public void commitPositionReceived(Position position) {
+    positionWanted = false;
+    if (!closed) {
+      request.latestCommit = position;
+      advance();
+    }
+  }
+
   public void clientClosed() {
     close(!queue.isEmpty() && new Request(queue.getLast()).quits());
   }
@@ -195,7 +209,7 @@ public final class ProxySession {
       cancellation.close();
       cancellation = null;
     }
-    if (!closed && running == null) {
+    if (!closed && running == null && !positionWanted) {
       checkTimeouts(now);
     } else if (!closed && draining && request != null && request.dumpsBinlog()) {
       close(true); // The consumer resumes from its position.
@@ -238,7 +252,7 @@ public final class ProxySession {
   }
 
   private void advance() {
-    if (closed) {
+    if (closed || positionWanted) {
       return;
     }
     if (running != null) {
@@ -254,7 +268,7 @@ public final class ProxySession {
     if (packetWanted && !queue.isEmpty()) {
       packetWanted = false;
       Packet packet = queue.remove();
-      send(running, packet, false, ProxiedTls.describe(io.tls()));
+      send(running, packet, false, ProxiedTls.describe(io.tls()), Position.NONE);
       packet.payload().release();
     }
   }
@@ -283,20 +297,39 @@ public final class ProxySession {
       return;
     }
     leg.loaded(true);
-    if (!leg.ready) {
+    positionWanted = needsPosition(leg) && io.requestCommitPosition(legs.home().backend);
+    if (!leg.ready || positionWanted) {
       chosen = leg;
       return;
     }
     chosen = null;
     running = leg;
     leg.usedNanos = clock.nanoTime();
-    send(leg, request.packet, holder != null && holder != leg, leg.state.catchUp());
+    // A leg that was chosen after the position arrived may lead to a node of release 0.4.
+    Position latestCommit = leg.strict ? request.latestCommit : null;
+    send(
+        leg,
+        request.packet,
+        holder != null && holder != leg,
+        leg.state.catchUp(),
+        Objects.requireNonNullElse(latestCommit, Position.NONE));
   }
 
-  private static void send(Leg leg, Packet packet, boolean aside, List<StateChange> changes) {
+  /** Most commands inside a transaction use its snapshot, so the replica asks for the others. */
+  private boolean needsPosition(Leg leg) {
+    return request.latestCommit == null
+        && holder == null
+        && !leg.home()
+        && leg.strict
+        && legs.home() != null
+        && legs.home().strict;
+  }
+
+  private static void send(
+      Leg leg, Packet packet, boolean aside, List<StateChange> changes, Position latestCommit) {
     leg.link.send(
         new LinkFrame.Command(
-            packet.payload(), packet.sequence(), packet.discard(), aside, changes));
+            packet.payload(), packet.sequence(), packet.discard(), aside, changes, latestCommit));
   }
 
   /** Returns null if the request must wait for a primary. */
@@ -345,6 +378,7 @@ public final class ProxySession {
   }
 
   private void reported(Leg leg, Report report) {
+    leg.strict = report.status().strict();
     if (!leg.ready && status != null) {
       leg.ready = true; // The node only confirms the state that it was sent.
       failedBulkyOpens = 0;

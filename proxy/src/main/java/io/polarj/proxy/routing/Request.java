@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.StateKey;
@@ -36,6 +37,9 @@ final class Request {
 
   /** Whether the client has received a part of the reply. */
   boolean answered;
+
+  /** The primary's commit position, fetched after the command arrived; null until then. */
+  Position latestCommit;
 
   Request(Packet packet) {
     this.packet = packet;

@@ -19,6 +19,14 @@ public interface SessionIo {
   /** The session receives the link's frames and its end, also if it cannot be established. */
   Link connect(Backend backend);
 
+  /**
+   * Asks for a position that covers every commit acknowledged so far. Returns whether the session
+   * will receive one.
+   */
+  default boolean requestCommitPosition(Backend primary) {
+    return false;
+  }
+
   /** Takes over the buffer. */
   void sendToClient(ByteBuf bytes);
 

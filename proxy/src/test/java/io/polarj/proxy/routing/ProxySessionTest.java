@@ -19,6 +19,7 @@ import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Command;
 import io.polarj.sql.protocol.link.LinkFrame.Open;
 import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
@@ -43,9 +44,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts the nodes of a cluster in virtual time. Node {@code a} starts as the primary. */
 final class ProxySessionTest {
-  private static final Status IDLE = new Status(false, false, true, false, 3600, 1 << 20);
-  private static final Status IN_TRANSACTION = new Status(true, false, true, false, 3600, 1 << 20);
-  private static final Status WITHHOLDING = new Status(false, true, true, false, 3600, 1 << 20);
+  private static final Status IDLE = new Status(false, false, true, false, 3600, 1 << 20, true);
+  private static final Status IN_TRANSACTION =
+      new Status(true, false, true, false, 3600, 1 << 20, true);
+  private static final Status WITHHOLDING =
+      new Status(false, true, true, false, 3600, 1 << 20, true);
   private static final StateKey X = Kind.USER_VARIABLE.key("x");
 
   private final Backends backends = new Backends(Duration.ofSeconds(30));
@@ -72,6 +75,8 @@ final class ProxySessionTest {
     FakeLink running;
     boolean closed;
     boolean acceptsLinks = true;
+    boolean fetchesPositions;
+    int positionRequests;
 
     final class FakeLink implements Link {
       final String node;
@@ -162,6 +167,12 @@ final class ProxySessionTest {
     }
 
     @Override
+    public boolean requestCommitPosition(Backend primary) {
+      positionRequests += fetchesPositions ? 1 : 0;
+      return fetchesPositions;
+    }
+
+    @Override
     public void sendToClient(ByteBuf bytes) {
       received.append(bytes.toString(UTF_8));
     }
@@ -234,6 +245,46 @@ final class ProxySessionTest {
     return new StateChange(key, new byte[] {(byte) value});
   }
 
+  private Position positionSentTo(Client.FakeLink link) {
+    return ((Command) link.frames.getLast()).latestCommit();
+  }
+
+  @Test
+  void eachStrictReadWaitsForAPositionOfItsOwn() {
+    client.fetchesPositions = true;
+    client.query("SELECT 1");
+    client.query("SELECT 2");
+    for (int read = 1; read <= 2; read++) {
+      assertThat(client.positionRequests).isEqualTo(read);
+      assertThat(client.executed).hasSize(read - 1);
+      client.session.commitPositionReceived(new Position(read, 7));
+      assertThat(positionSentTo(client.running)).isEqualTo(new Position(read, 7));
+      client.running.report(Outcome.DONE, IDLE);
+    }
+    assertThat(positionSentTo(client.run("DELETE", IDLE))).isEqualTo(Position.NONE);
+    assertThat(client.positionRequests).isEqualTo(2);
+  }
+
+  @Test
+  void aReadThatLosesItsReplicaLeavesNoPositionToTheNextOne() {
+    Client.FakeLink replica = client.run("SELECT 1", IDLE);
+    client.fetchesPositions = true;
+    client.query("SELECT 2");
+    replica.breaks();
+    assertThat(client.executed).containsExactly("b:SELECT 1");
+    client.session.commitPositionReceived(new Position(1, 7));
+    assertThat(client.executed).endsWith("a:SELECT 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SELECT", "SET"})
+  void noPositionIsFetchedUnlessBothNodesReportAStrictSession(String sql) {
+    client.run(sql, new Status(false, false, true, false, 3600, 1 << 20, false));
+    client.fetchesPositions = true;
+    assertThat(positionSentTo(client.run("SELECT", IDLE))).isEqualTo(Position.NONE);
+    assertThat(client.positionRequests).isZero();
+  }
+
   @Test
   void aPromotedNodeIsFoundWithoutPolarCtrl() {
     client.query("INSERT").report(Outcome.LEAVING, IDLE);
@@ -258,7 +309,7 @@ final class ProxySessionTest {
     client.run("SELECT 1", IDLE);
     client.run("BEGIN", IN_TRANSACTION);
     client.run("SELECT 2", IN_TRANSACTION);
-    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20));
+    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20, true));
     client.run("SELECT 3", IDLE);
     client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);
     client.run("COMMIT", IDLE);

@@ -17,6 +17,9 @@ import java.util.function.Supplier;
 final class ConsistentReads {
   private static final long CANCEL_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+  /** Longer than the primary delays an announcement. */
+  private static final Duration ANNOUNCEMENT_WAIT = Duration.ofMillis(5);
+
   private interface TimedWait {
     boolean await(long nanos) throws InterruptedException;
   }
@@ -50,6 +53,17 @@ final class ConsistentReads {
     if (!await(nanos -> batch.await(nanos, TimeUnit.NANOSECONDS), timeout, cancelCheck)) {
       throw new EngineException.ReplicaBehind("the primary's latest commit", timeout);
     }
+  }
+
+  /** Serves a strict read whose position is known, unless the replica is too far behind it. */
+  boolean tryAwait(LogPosition latest, Predicate<LogPosition> isApplied) {
+    boolean served =
+        await(nanos -> applier.awaitApplied(latest.lsn(), nanos), ANNOUNCEMENT_WAIT, () -> {})
+            && isApplied.test(latest);
+    if (served) {
+      reads.increment();
+    }
+    return served;
   }
 
   void awaitApplied(long lsn, Duration timeout, Runnable cancelCheck) {

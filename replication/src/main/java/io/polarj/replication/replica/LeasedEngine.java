@@ -255,6 +255,11 @@ final class LeasedEngine implements ReadOnlyEngine {
     consistentReads.awaitLatest(timeout, cancelCheck, this::isApplied);
   }
 
+  @Override
+  public boolean tryAwaitCommit(LogPosition latest) {
+    return consistentReads.tryAwait(latest, this::isApplied);
+  }
+
   private boolean isApplied(LogPosition position) {
     ReplicaInstance now = current.get();
     return now != null

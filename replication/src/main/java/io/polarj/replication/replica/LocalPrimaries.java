@@ -26,7 +26,7 @@ public final class LocalPrimaries {
   }
 
   /** A position that covers every commit acknowledged before this call. The address may be null. */
-  Optional<LogPosition> commitPosition(Address replicationAddress) {
+  public Optional<LogPosition> commitPosition(Address replicationAddress) {
     Primary primary = replicationAddress == null ? null : byAddress.get(replicationAddress);
     return primary != null && primary.leaseHeld.getAsBoolean()
         ? Optional.of(primary.commitPosition.get())

@@ -3,6 +3,7 @@ package io.polarj.server.node;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.polarj.backup.repository.KnownStores;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Address;
@@ -147,7 +148,13 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     if (!node.cluster().isBranch() && Epoll.isAvailable()) {
       LinkServer links =
           new LinkServer(
-              () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null, replica::server);
+              () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null,
+              replica::server,
+              () ->
+                  node.networks()
+                      .localPrimaries()
+                      .commitPosition(node.replicationAddress())
+                      .orElse(LogPosition.NONE));
       stopLinks =
           ProxyRole.acceptLinks(node.cluster(), node.networks(), node.replicationAddress(), links);
     }

@@ -16,6 +16,7 @@ public final class SessionConsistency {
   private final TransactionEngine engine;
   private final Session session;
   private LogPosition position = LogPosition.NONE;
+  private LogPosition latestCommit = LogPosition.NONE;
   private boolean waited;
 
   SessionConsistency(TransactionEngine engine, Session session) {
@@ -45,6 +46,20 @@ public final class SessionConsistency {
         : Consistency.EVENTUAL;
   }
 
+  /** Unlike {@link #level}, this also works on a replica that cannot serve. */
+  public boolean mayBeStrict() {
+    Consistency chosen = session.variable(ReplicationVariables.READ_CONSISTENCY);
+    return chosen == Consistency.AUTO || chosen == Consistency.STRICT;
+  }
+
+  /**
+   * Supplies a position that the primary has reported since the next statement arrived, or NONE.
+   * Only that statement uses it, because a client may commit elsewhere after reading its result.
+   */
+  public void latestCommit(LogPosition reported) {
+    latestCommit = reported;
+  }
+
   /** Waits, once per statement, until a new snapshot satisfies the session's level. */
   public void awaitReadable() {
     Consistency level = level();
@@ -54,7 +69,9 @@ public final class SessionConsistency {
     Duration timeout =
         Duration.ofSeconds(session.variable(ReplicationVariables.READ_CONSISTENCY_TIMEOUT));
     if (level == Consistency.STRICT) {
-      engine.awaitLatestCommit(timeout, session.placement().whileCatchingUp());
+      if (latestCommit.equals(LogPosition.NONE) || !engine.tryAwaitCommit(latestCommit)) {
+        engine.awaitLatestCommit(timeout, session.placement().whileCatchingUp());
+      }
     } else if (!position.equals(LogPosition.NONE)) {
       engine.awaitPosition(position, timeout, session.statement()::checkKilled);
     }
@@ -82,6 +99,7 @@ public final class SessionConsistency {
   void statementEnded(boolean failed) {
     boolean read = waited && !failed;
     waited = false;
+    latestCommit = LogPosition.NONE;
     if (read) {
       LogPosition visible = engine.visiblePosition();
       position = visible.lsn() > position.lsn() ? visible : position;

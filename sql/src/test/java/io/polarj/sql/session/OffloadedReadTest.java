@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.EngineErrors;
@@ -30,12 +31,15 @@ final class OffloadedReadTest {
     }
   }
 
+  private static final LogPosition APPLIED = new LogPosition(100, 1);
+
   private boolean lagging;
   private int strictReads;
   private final Engine engine =
       TestSessions.intercepted((_, method, arguments) ->
           switch (method.getName()) {
             case "lagging" -> lagging;
+            case "tryAwaitCommit" -> arguments[0].equals(APPLIED);
             case "awaitLatestCommit" -> {
               strictReads++;
               ((Runnable) arguments[1]).run();
@@ -78,6 +82,23 @@ final class OffloadedReadTest {
 
   @Test
   void readStaysWhileOnlyThePrimaryIsSlow() {
+    session.consistency().awaitReadable();
+    assertThat(strictReads).isOne();
+  }
+
+  @Test
+  void anAppliedPositionFromTheProxyServesOneStatement() {
+    session.consistency().latestCommit(APPLIED);
+    session.consistency().awaitReadable();
+    assertThat(strictReads).isZero();
+    session.consistency().statementEnded(false);
+    session.consistency().awaitReadable();
+    assertThat(strictReads).isOne();
+  }
+
+  @Test
+  void aPositionThatTheReplicaLacksLeadsToItsOwnRequest() {
+    session.consistency().latestCommit(new LogPosition(101, 1));
     session.consistency().awaitReadable();
     assertThat(strictReads).isOne();
   }

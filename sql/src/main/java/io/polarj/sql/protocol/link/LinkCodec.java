@@ -13,6 +13,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Command;
 import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.polarj.sql.protocol.link.LinkFrame.Open;
 import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
@@ -47,6 +48,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int REPORT = 6;
   private static final int SIGNAL = 7;
   private static final int START_COMPRESSION = 8;
+  private static final int POSITION = 9;
+  private static final int COMMAND_WITH_POSITION = 10;
 
   private static final Discard[] DISCARDS = Discard.values();
   private static final Outcome[] OUTCOMES = Outcome.values();
@@ -84,10 +87,16 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
-        out.writeByte(COMMAND).writeByte(command.sequence());
+        if (command.latestCommit().equals(Position.NONE)) {
+          out.writeByte(COMMAND);
+        } else {
+          writePosition(out.writeByte(COMMAND_WITH_POSITION), command.latestCommit());
+        }
+        out.writeByte(command.sequence());
         out.writeByte(command.discard().ordinal()).writeBoolean(command.aside());
         writeChanges(out, command.changes());
       }
+      case Position position -> writePosition(out.writeByte(POSITION), position);
       case Activity activity -> {
         writeText(out.writeByte(ACTIVITY), activity.node());
         writeText(out, activity.sql());
@@ -106,10 +115,14 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeInt(status.waitTimeoutSeconds()).writeInt(status.maxPacketBytes());
         writeChanges(out, report.changes());
         writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
-        out.writeByte(report.restSequence());
+        out.writeByte(report.restSequence()).writeBoolean(status.strict());
       }
       case Signal signal -> out.writeByte(SIGNAL).writeByte(signal.ordinal());
     }
+  }
+
+  private static void writePosition(ByteBuf out, Position position) {
+    out.writeLong(position.lsn()).writeLong(position.timeline());
   }
 
   private static void writeChanges(ByteBuf out, List<StateChange> changes) {
@@ -145,7 +158,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > START_COMPRESSION) {
+    if (length < 1 || type < OPEN || type > COMMAND_WITH_POSITION) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -161,34 +174,46 @@ public final class LinkCodec extends ByteToMessageDecoder {
     return switch (type) {
       case OPEN -> readOpen(in);
       case CANCEL -> new Cancel(in.readLong());
-      case COMMAND -> {
+      case POSITION -> readPosition(in);
+      case COMMAND, COMMAND_WITH_POSITION -> {
+        Position latestCommit = type == COMMAND ? Position.NONE : readPosition(in);
         int sequence = in.readUnsignedByte();
         Discard discard = DISCARDS[in.readByte()];
         boolean aside = in.readBoolean();
         List<StateChange> changes = readChanges(in);
-        yield new Command(in.retainedSlice(), sequence, discard, aside, changes);
+        yield new Command(in.retainedSlice(), sequence, discard, aside, changes, latestCommit);
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA -> new Data(in.retainedSlice());
       case START_COMPRESSION ->
           new LinkFrame.StartCompression(
               new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));
-      case REPORT ->
-          new Report(
-              OUTCOMES[in.readByte()],
-              new Status(
-                  in.readBoolean(),
-                  in.readBoolean(),
-                  in.readBoolean(),
-                  in.readBoolean(),
-                  in.readInt(),
-                  in.readInt()),
-              readChanges(in),
-              in.readBoolean(),
-              readBytes(in),
-              in.readUnsignedByte());
+      case REPORT -> readReport(in);
       default -> Signal.values()[in.readByte()];
     };
+  }
+
+  private static Position readPosition(ByteBuf in) {
+    return new Position(in.readLong(), in.readLong());
+  }
+
+  private static Report readReport(ByteBuf in) {
+    Outcome outcome = OUTCOMES[in.readByte()];
+    boolean holdsNode = in.readBoolean();
+    boolean withholds = in.readBoolean();
+    boolean autocommit = in.readBoolean();
+    boolean readOnly = in.readBoolean();
+    int waitTimeoutSeconds = in.readInt();
+    int maxPacketBytes = in.readInt();
+    List<StateChange> changes = readChanges(in);
+    boolean endedTransaction = in.readBoolean();
+    byte[] rest = readBytes(in);
+    int restSequence = in.readUnsignedByte();
+    boolean strict = in.isReadable() && in.readBoolean(); // Release 0.4 ends before it.
+    Status status =
+        new Status(
+            holdsNode, withholds, autocommit, readOnly, waitTimeoutSeconds, maxPacketBytes, strict);
+    return new Report(outcome, status, changes, endedTransaction, rest, restSequence);
   }
 
   private static Open readOpen(ByteBuf in) throws UnknownHostException {

@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol.link;
 
 import io.netty.buffer.ByteBuf;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.session.transfer.StateChange;
@@ -12,7 +13,8 @@ import java.util.List;
  *
  * <p>The proxy sends {@link Open} and then one {@link Command} at a time. The node answers each
  * with any number of {@link Data} frames and one {@link Report}, so the proxy never parses a
- * result.
+ * result. A link that begins with {@link Signal#WANT_POSITION} has no session, and only repeats
+ * that request.
  */
 public sealed interface LinkFrame {
   enum Purpose {
@@ -44,6 +46,8 @@ public sealed interface LinkFrame {
    * @param holdsNode whether a transaction or table lock is open
    * @param withholds whether some session state exists only on this node
    * @param readOnly whether the next transaction may run on a replica
+   * @param strict whether the session may read at that level. Release 0.4 never reports it, and
+   *     does not understand the frames with a commit position.
    */
   record Status(
       boolean holdsNode,
@@ -51,7 +55,8 @@ public sealed interface LinkFrame {
       boolean autocommit,
       boolean readOnly,
       int waitTimeoutSeconds,
-      int maxPacketBytes) {}
+      int maxPacketBytes,
+      boolean strict) {}
 
   /**
    * The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients.
@@ -79,10 +84,29 @@ public sealed interface LinkFrame {
    * A packet from the client, preceded by the state changes that other nodes have made.
    *
    * @param aside whether a replica has the session's read-only transaction open
+   * @param latestCommit a position that was requested after the packet arrived, or NONE
    */
   record Command(
-      ByteBuf payload, int sequence, Discard discard, boolean aside, List<StateChange> changes)
+      ByteBuf payload,
+      int sequence,
+      Discard discard,
+      boolean aside,
+      List<StateChange> changes,
+      Position latestCommit)
       implements LinkFrame {}
+
+  /** Covers every commit acknowledged before its request; NONE unless the primary has its lease. */
+  record Position(long lsn, long timeline) implements LinkFrame {
+    public static final Position NONE = of(LogPosition.NONE);
+
+    public static Position of(LogPosition position) {
+      return new Position(position.lsn(), position.timeline());
+    }
+
+    public LogPosition inLog() {
+      return new LogPosition(lsn, timeline);
+    }
+  }
 
   /** Tells the primary's process list of a slow read on a replica. Null text marks its end. */
   record Activity(String node, String sql, long elapsedMillis) implements LinkFrame {}
@@ -117,6 +141,8 @@ public sealed interface LinkFrame {
     /** KILL QUERY has hit the session while it was idle on this node. */
     INTERRUPTED,
     /** From the proxy: this link is no longer needed. From the node: the session has ended. */
-    CLOSE
+    CLOSE,
+    /** The proxy asks the primary for a {@link Position}. */
+    WANT_POSITION
   }
 }

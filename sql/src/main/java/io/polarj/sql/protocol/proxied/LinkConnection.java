@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.sql.error.SqlException;
@@ -185,12 +186,14 @@ final class LinkConnection implements ServedConnection {
     executing = true;
     try {
       prepareFor(command);
+      session.consistency().latestCommit(command.latestCommit().inLog());
       commands.answer(packets.unwrap(command).retained());
     } catch (Redirect redirect) {
       outcome = abandon(redirect);
       rest = outcome == Outcome.DONE ? null : commands.unfinished();
     } finally {
       executing = false;
+      session.consistency().latestCommit(LogPosition.NONE);
       command.payload().release();
     }
     if (client.closed() && placement.offloaded() && packets.writer().rewind(mark)) {
@@ -307,7 +310,8 @@ final class LinkConnection implements ServedConnection {
         placement.nextTransactionOffloadable(),
         Math.toIntExact(
             client.idleTimeoutSeconds(transactionOnReplica || session.transactions().open())),
-        Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)));
+        Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
+        session.consistency().mayBeStrict());
   }
 
   /** Hands the session to the proxy. Closing first could discard the report in transit. */

@@ -6,6 +6,7 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.link.LinkCodec;
@@ -33,9 +34,17 @@ public final class LinkServer {
       Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   private final Supplier<MySqlServer> primary;
   private final Supplier<MySqlServer> replica;
+  private final Supplier<LogPosition> commitPosition;
 
-  /** Each supplier returns null while the node does not serve in that role. */
-  public LinkServer(Supplier<MySqlServer> primary, Supplier<MySqlServer> replica) {
+  /**
+   * {@code primary} and {@code replica} return null while the node does not serve in that role.
+   * {@code commitPosition} answers with a {@link LinkFrame.Position}.
+   */
+  public LinkServer(
+      Supplier<MySqlServer> primary,
+      Supplier<MySqlServer> replica,
+      Supplier<LogPosition> commitPosition) {
+    this.commitPosition = commitPosition;
     this.primary = primary;
     this.replica = replica;
   }
@@ -62,7 +71,7 @@ public final class LinkServer {
 
   /** Returns the work for a new link, whose steps the caller runs. */
   public ServedLink accept(LinkEnd io) {
-    return new ServedLink(io, primary, replica);
+    return new ServedLink(io, primary, replica, commitPosition);
   }
 
   private void run(LinkEnd io) {

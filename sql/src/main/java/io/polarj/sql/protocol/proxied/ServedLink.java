@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.packet.PacketChannel;
@@ -18,10 +19,16 @@ public final class ServedLink {
   private final LinkEnd io;
   private final Supplier<MySqlServer> primary;
   private final Supplier<MySqlServer> replica;
+  private final Supplier<LogPosition> commitPosition;
   private LinkConnection connection;
   private Runnable unregister;
 
-  ServedLink(LinkEnd io, Supplier<MySqlServer> primary, Supplier<MySqlServer> replica) {
+  ServedLink(
+      LinkEnd io,
+      Supplier<MySqlServer> primary,
+      Supplier<MySqlServer> replica,
+      Supplier<LogPosition> commitPosition) {
+    this.commitPosition = commitPosition;
     this.io = io;
     this.primary = primary;
     this.replica = replica;
@@ -53,6 +60,12 @@ public final class ServedLink {
     switch (io.read(OPEN_TIMEOUT_SECONDS, () -> false)) {
       case LinkFrame.Open open -> {
         return open(open);
+      }
+      case LinkFrame.Signal.WANT_POSITION -> {
+        io.write(
+            LinkFrame.Position.of(primary.get() == null ? LogPosition.NONE : commitPosition.get()));
+        io.flush();
+        return true;
       }
       case LinkFrame.Cancel cancel -> cancel(cancel.connectionId());
       case LinkFrame other -> {

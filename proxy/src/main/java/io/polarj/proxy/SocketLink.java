@@ -1,0 +1,79 @@
+package io.polarj.proxy;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.proxy.routing.SessionIo;
+import io.polarj.sql.protocol.link.LinkCodec;
+import io.polarj.sql.protocol.link.LinkFrame;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A link to a node in another process. Confined to its loop. */
+@NullMarked
+final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo.Link {
+  private final BiConsumer<SocketLink, LinkFrame> received;
+  private final Channel channel;
+
+  /** The frames that wait for the connection; null once it is established. */
+  private @Nullable List<LinkFrame> early = new ArrayList<>();
+
+  SocketLink(
+      LinkSockets sockets,
+      EventLoop loop,
+      Address node,
+      BiConsumer<SocketLink, LinkFrame> received,
+      Consumer<SocketLink> closed) {
+    this.received = received;
+    ChannelFuture connected = sockets.connect(loop, node, this);
+    channel = connected.channel();
+    var _ = connected.addListener(_ -> established(connected));
+    var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> closed.accept(this)));
+  }
+
+  private void established(ChannelFuture connected) {
+    if (!connected.isSuccess()) {
+      ClientHandler.closeAfter(connected.cause(), channel);
+    } else if (early != null) {
+      List<LinkFrame> frames = early;
+      early = null;
+      frames.forEach(this::send);
+    }
+  }
+
+  void reading(boolean value) {
+    channel.config().setAutoRead(value);
+  }
+
+  @Override
+  public void send(LinkFrame frame) {
+    if (early != null) {
+      early.add(frame);
+    } else {
+      LinkCodec.write(channel, frame);
+      channel.flush();
+    }
+  }
+
+  @Override
+  public void close() {
+    var _ = channel.close();
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object frame) {
+    received.accept(this, (LinkFrame) frame);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    ClientHandler.closeAfter(cause, channel);
+  }
+}
