@@ -22,6 +22,7 @@ public final class ServedLink {
   private final Supplier<LogPosition> commitPosition;
   private LinkConnection connection;
   private Runnable unregister;
+  private boolean answersPositions;
 
   ServedLink(
       LinkEnd io,
@@ -45,7 +46,8 @@ public final class ServedLink {
     try {
       continues = connection == null ? begin() : connection.step();
     } catch (PacketChannel.Closed e) {
-      if (e.getCause() != null) {
+      // A proxy that stops waiting for a position resets the link.
+      if (e.getCause() != null && !answersPositions) {
         LOG.warn("refused a proxy link: {}", e.getMessage());
       }
     } finally {
@@ -62,6 +64,7 @@ public final class ServedLink {
         return open(open);
       }
       case LinkFrame.Signal.WANT_POSITION -> {
+        answersPositions = true;
         io.write(
             LinkFrame.Position.of(primary.get() == null ? LogPosition.NONE : commitPosition.get()));
         io.flush();
