@@ -173,6 +173,7 @@ final class LocalLink implements SessionIo.Link {
               command.sequence(),
               command.discard(),
               command.aside(),
+              command.declineReport(),
               command.changes(),
               command.latestCommit());
       case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice());

@@ -45,7 +45,12 @@ public final class ProxyServer implements AutoCloseable {
   /** Proxied sessions have IDs from here up to twice this, apart from those of direct clients. */
   private static final int FIRST_CONNECTION_ID = 1 << 30;
 
-  public record Counters(long connections, long primaryCommands, long replicaCommands) {}
+  public record Counters(
+      long connections,
+      long primaryCommands,
+      long replicaCommands,
+      long reports,
+      long reportsElsewhere) {}
 
   private final ClientHandler.Shared shared;
   private final EventLoopGroup group;
@@ -59,15 +64,22 @@ public final class ProxyServer implements AutoCloseable {
   /** The random start separates proxies. The primary refuses an ID that is in use. */
   private final AtomicInteger connections = new AtomicInteger(new SecureRandom().nextInt());
 
-  /** {@code tls} is null to offer none. Commands wait for a primary up to {@code primaryWait}. */
+  /**
+   * {@code tls} is null to offer none. Commands wait for a primary up to {@code primaryWait}.
+   * Expensive queries go to the nodes in {@code reportReplicas}.
+   */
   public ProxyServer(
-      LinkSockets sockets, LocalNodes localNodes, SslContext tls, Duration primaryWait) {
+      LinkSockets sockets,
+      LocalNodes localNodes,
+      SslContext tls,
+      Duration primaryWait,
+      Set<String> reportReplicas) {
     shared =
         new ClientHandler.Shared(
             sockets,
             localNodes,
             tls,
-            new Backends(primaryWait),
+            new Backends(primaryWait, reportReplicas),
             this::nextConnectionId,
             new MemoryPool(MemoryPool.HEAP.limitBytes()));
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
@@ -103,8 +115,13 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   public Counters counters() {
+    Backends backends = shared.backends();
     return new Counters(
-        clients.size(), shared.backends().primaryCommands(), shared.backends().replicaCommands());
+        clients.size(),
+        backends.primaryCommands(),
+        backends.replicaCommands(),
+        backends.reports(),
+        backends.reportsElsewhere());
   }
 
   private long nextConnectionId() {

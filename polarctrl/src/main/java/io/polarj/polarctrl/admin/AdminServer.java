@@ -380,7 +380,8 @@ public final class AdminServer implements AutoCloseable {
                 operator.plans(false),
                 operator.storeFailing(),
                 store.view(),
-                operator.logMembers()));
+                operator.logMembers(),
+                operator.proxies()));
     scraping.lock();
     try {
       return metrics.scrape(now);

@@ -34,7 +34,8 @@ final class CtrlMetrics implements AutoCloseable {
       List<PlanView> plans,
       boolean storeFailing,
       StoreView store,
-      List<ServiceStatus> logMembers) {}
+      List<ServiceStatus> logMembers,
+      List<ServiceInfo> proxies) {}
 
   /**
    * The sums that only grow until a server restarts. Micrometer would append {@code _total} to the
@@ -42,7 +43,7 @@ final class CtrlMetrics implements AutoCloseable {
    */
   private static final Pattern COUNTER_TYPE =
       Pattern.compile(
-          "(?m)^(# TYPE polarj_(?:node_events|disk_(?:errors|damaged_sectors|repaired_sectors|scrub_passes|written_bytes))) gauge$");
+          "(?m)^(# TYPE polarj_(?:node_events|proxy_(?:commands|reports)|disk_(?:errors|damaged_sectors|repaired_sectors|scrub_passes|written_bytes))) gauge$");
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -59,6 +60,7 @@ final class CtrlMetrics implements AutoCloseable {
         List.of(Row.of(Tags.empty(), now.storeFailing() ? 1 : 0)));
     members(now.store());
     logMembers(now.logMembers());
+    proxies(now.proxies());
     return COUNTER_TYPE.matcher(registry.scrape()).replaceAll("$1 counter");
   }
 
@@ -84,6 +86,37 @@ final class CtrlMetrics implements AutoCloseable {
         "the LSN up to which the member has stored redo or pages",
         stored);
     register("polarj.log.node.used.ratio", "the share of the log node's ring that is in use", used);
+  }
+
+  private void proxies(List<ServiceInfo> proxies) {
+    perProxy(
+        "polarj.proxy.commands",
+        "commands by the kind of node that ran them",
+        proxies,
+        Map.of("primary", "primary_commands", "replica", "replica_commands"));
+    perProxy(
+        "polarj.proxy.reports",
+        "expensive queries by the kind of node that ran them",
+        proxies,
+        Map.of("report_replica", "reports", "other", "reports_elsewhere"));
+  }
+
+  /** A proxy of an older release may lack a detail. */
+  private void perProxy(
+      String name,
+      String description,
+      List<ServiceInfo> proxies,
+      Map<String, String> detailByTarget) {
+    List<Row<?>> rows = new ArrayList<>();
+    for (ServiceInfo proxy : proxies) {
+      detailByTarget.forEach((target, detail) -> {
+        String count = proxy.details().get(detail);
+        if (count != null) {
+          rows.add(Row.of(Tags.of("proxy", proxy.name(), "target", target), Long.parseLong(count)));
+        }
+      });
+    }
+    register(name, description, rows);
   }
 
   private void members(StoreView store) {

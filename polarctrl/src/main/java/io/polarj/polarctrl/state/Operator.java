@@ -6,6 +6,8 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.GrowVolume;
 import io.polarj.polarctrl.protocol.Refusal;
 import io.polarj.polarctrl.protocol.RefusedException;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.state.node.ChunkHealth;
@@ -106,6 +108,14 @@ public final class Operator {
   public List<ServiceStatus> logMembers() {
     return services.status(now()).stream()
         .filter(status -> status.service().kind().isLogMember())
+        .toList();
+  }
+
+  /** The last reports of the proxies that are running. */
+  public List<ServiceInfo> proxies() {
+    return services.status(now()).stream()
+        .filter(status -> status.live() && status.service().kind() == ServiceKind.PROXY)
+        .map(ServiceStatus::service)
         .toList();
   }
 

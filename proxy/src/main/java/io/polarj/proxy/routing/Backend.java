@@ -15,20 +15,27 @@ public final class Backend {
     GONE
   }
 
+  enum Role {
+    PRIMARY,
+    REPLICA,
+    /** A replica that is reserved for expensive queries. */
+    REPORT_REPLICA
+  }
+
   private static final long PRIMARY_BACKOFF_NANOS = 100_000_000L;
   private static final long REPLICA_BACKOFF_NANOS = 1_000_000_000L;
 
   private final Member member;
-  private final boolean primary;
+  private final Role role;
   private volatile Long failedAtNanos;
   volatile State state = State.PAUSED;
 
   /** The number of sessions that have a command running or a transaction open here. */
   final AtomicInteger load = new AtomicInteger();
 
-  Backend(Member member, boolean primary) {
+  Backend(Member member, Role role) {
     this.member = member;
-    this.primary = primary;
+    this.role = role;
   }
 
   public Member member() {
@@ -36,7 +43,11 @@ public final class Backend {
   }
 
   public boolean primary() {
-    return primary;
+    return role == Role.PRIMARY;
+  }
+
+  Role role() {
+    return role;
   }
 
   boolean available(long nowNanos) {
@@ -45,7 +56,7 @@ public final class Backend {
 
   /** Whether a link has failed too recently for another attempt. */
   boolean backsOff(long nowNanos) {
-    long backoff = primary ? PRIMARY_BACKOFF_NANOS : REPLICA_BACKOFF_NANOS;
+    long backoff = primary() ? PRIMARY_BACKOFF_NANOS : REPLICA_BACKOFF_NANOS;
     return failedAtNanos != null && nowNanos - failedAtNanos < backoff;
   }
 

@@ -4,10 +4,12 @@ import io.polarj.polarctrl.topology.Appointment;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.proxy.routing.Backend.Role;
 import io.polarj.proxy.routing.Backend.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The nodes of the cluster as the proxy sees them, and the load balancer. Thread-safe. */
@@ -16,15 +18,24 @@ public final class Backends {
   static final long STALE_VIEW_NANOS = 600_000_000L;
 
   private final long primaryWaitNanos;
+  private final Set<String> reportReplicas;
   private final LongAdder primaryCommands = new LongAdder();
   private final LongAdder replicaCommands = new LongAdder();
+  private final LongAdder reports = new LongAdder();
+  private final LongAdder reportsElsewhere = new LongAdder();
   private Appointment appointment;
   private volatile long viewNanos;
   private volatile Backend primary;
   private volatile List<Backend> replicas = List.of();
 
-  public Backends(Duration primaryWait) {
+  /** {@code reportReplicas} names the nodes that serve reports whenever they are replicas. */
+  public Backends(Duration primaryWait, Set<String> reportReplicas) {
     primaryWaitNanos = primaryWait.toNanos();
+    this.reportReplicas = Set.copyOf(reportReplicas);
+  }
+
+  boolean routesReports() {
+    return !reportReplicas.isEmpty();
   }
 
   /** The limit on waiting for a primary. */
@@ -44,7 +55,8 @@ public final class Backends {
         primary.state = State.GONE;
       }
       appointment = next;
-      primary = view.topology().primary().map(member -> new Backend(member, true)).orElse(null);
+      primary =
+          view.topology().primary().map(member -> new Backend(member, Role.PRIMARY)).orElse(null);
     }
     if (primary != null) {
       primary.state = view.servingPrimary().isPresent() ? State.SERVING : State.PAUSED;
@@ -61,7 +73,8 @@ public final class Backends {
     for (Member member : view.topology().members()) {
       if (replicaState(view, member) == State.SERVING
           && next.stream().noneMatch(known -> known.member().name().equals(member.name()))) {
-        next.add(new Backend(member, false));
+        boolean forReports = reportReplicas.contains(member.name());
+        next.add(new Backend(member, forReports ? Role.REPORT_REPLICA : Role.REPLICA));
         next.getLast().state = State.SERVING;
       }
     }
@@ -92,21 +105,29 @@ public final class Backends {
     return current.available(nowNanos) || (stale && !current.backsOff(nowNanos)) ? current : null;
   }
 
-  /** The available replica with the least load, or null. {@code turn} decides among equals. */
-  Backend replica(long turn, long nowNanos) {
+  /**
+   * The available replica of that role with the least load, or null. {@code turn} decides among
+   * equals.
+   */
+  Backend replica(Role role, List<Backend> excluded, long turn, long nowNanos) {
     List<Backend> current = replicas;
     Backend best = null;
     for (int i = 0; i < current.size(); i++) {
       Backend replica = current.get(Math.floorMod(turn + i, current.size()));
-      if (replica.available(nowNanos) && (best == null || replica.load.get() < best.load.get())) {
+      boolean eligible =
+          replica.role() == role && replica.available(nowNanos) && !excluded.contains(replica);
+      if (eligible && (best == null || replica.load.get() < best.load.get())) {
         best = replica;
       }
     }
     return best;
   }
 
-  void completed(Backend backend) {
+  void completed(Backend backend, boolean report) {
     (backend.primary() ? primaryCommands : replicaCommands).increment();
+    if (report) {
+      (backend.role() == Role.REPORT_REPLICA ? reports : reportsElsewhere).increment();
+    }
   }
 
   public long primaryCommands() {
@@ -115,5 +136,15 @@ public final class Backends {
 
   public long replicaCommands() {
     return replicaCommands.sum();
+  }
+
+  /** The reports that have moved to a report replica. */
+  public long reports() {
+    return reports.sum();
+  }
+
+  /** The reports that no report replica could run. */
+  public long reportsElsewhere() {
+    return reportsElsewhere.sum();
   }
 }

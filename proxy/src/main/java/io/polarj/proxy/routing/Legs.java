@@ -18,6 +18,9 @@ final class Legs {
     /** See {@link LinkFrame.Status#strict}, in the node's most recent report. */
     boolean strict;
 
+    /** See {@link LinkFrame.Status#declinesReports}. */
+    boolean declinesReports;
+
     /** When the link was opened or last given a command. */
     long usedNanos;
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.polarj.platform.clock.Clock;
+import io.polarj.proxy.routing.Backend.Role;
 import io.polarj.proxy.routing.Legs.Leg;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.ConnectionMemory;
@@ -268,7 +269,7 @@ public final class ProxySession {
     if (packetWanted && !queue.isEmpty()) {
       packetWanted = false;
       Packet packet = queue.remove();
-      send(running, packet, false, ProxiedTls.describe(io.tls()), Position.NONE);
+      send(running, packet, false, false, ProxiedTls.describe(io.tls()), Position.NONE);
       packet.payload().release();
     }
   }
@@ -311,8 +312,17 @@ public final class ProxySession {
         leg,
         request.packet,
         holder != null && holder != leg,
+        shouldDeclineReport(leg),
         leg.state.catchUp(),
         Objects.requireNonNullElse(latestCommit, Position.NONE));
+  }
+
+  private boolean shouldDeclineReport(Leg leg) {
+    return backends.routesReports()
+        && request.movableQuery
+        && !request.report
+        && leg.declinesReports
+        && leg.backend.role() != Role.REPORT_REPLICA;
   }
 
   /** Most commands inside a transaction use its snapshot, so the replica asks for the others. */
@@ -326,29 +336,71 @@ public final class ProxySession {
   }
 
   private static void send(
-      Leg leg, Packet packet, boolean aside, List<StateChange> changes, Position latestCommit) {
+      Leg leg,
+      Packet packet,
+      boolean aside,
+      boolean declineReport,
+      List<StateChange> changes,
+      Position latestCommit) {
     leg.link.send(
         new LinkFrame.Command(
-            packet.payload(), packet.sequence(), packet.discard(), aside, changes, latestCommit));
+            packet.payload(),
+            packet.sequence(),
+            packet.discard(),
+            aside,
+            declineReport,
+            changes,
+            latestCommit));
   }
 
   /** Returns null if the request must wait for a primary. */
   private Leg choose() {
+    request.movableQuery = false;
     if (request.primaryOnly) {
       return home();
     }
     if (holder != null) {
       return holder;
     }
-    if (primaryWithholds || store.pinnedToPrimary() || !request.intent(store).offloads(status)) {
+    Intent intent = request.intent(store);
+    if (primaryWithholds || store.pinnedToPrimary() || !intent.offloads(status)) {
       return home();
     }
-    Backend replica = backends.replica(connectionId + reads++ / READS_PER_TURN, clock.nanoTime());
+    request.movableQuery = intent == Intent.READ;
+    Backend replica = chooseReplica();
     if (replica == null) {
       return home();
     }
     Leg leg = legs.to(replica);
     return leg != null ? leg : open(replica, Purpose.OFFLOAD);
+  }
+
+  /** Returns null for the primary. */
+  private Backend chooseReplica() {
+    long turn = connectionId + reads++ / READS_PER_TURN;
+    long now = clock.nanoTime();
+    List<Backend> failed = request.failedReplicas;
+    if (request.report) {
+      Backend reserved = backends.replica(Role.REPORT_REPLICA, failed, turn, now);
+      return reserved != null ? reserved : backends.replica(Role.REPLICA, failed, turn, now);
+    }
+    if (!failed.isEmpty()) {
+      return null;
+    }
+    Backend replica = backends.replica(Role.REPLICA, failed, turn, now);
+    return replica != null || primaryCanReturnReport(now)
+        ? replica
+        : backends.replica(Role.REPORT_REPLICA, failed, turn, now);
+  }
+
+  /** A transaction could not leave the primary for its later reports, so it never starts there. */
+  private boolean primaryCanReturnReport(long now) {
+    Leg home = legs.home();
+    return request.movableQuery
+        && status.autocommit()
+        && home != null
+        && home.declinesReports
+        && home.backend.available(now);
   }
 
   /** The leg to the primary, opened if necessary; null if there is no primary. */
@@ -379,6 +431,7 @@ public final class ProxySession {
 
   private void reported(Leg leg, Report report) {
     leg.strict = report.status().strict();
+    leg.declinesReports = report.status().declinesReports();
     if (!leg.ready && status != null) {
       leg.ready = true; // The node only confirms the state that it was sent.
       failedBulkyOpens = 0;
@@ -433,7 +486,7 @@ public final class ProxySession {
 
   private void finish(Leg leg, Report report) {
     if (report.outcome() == Outcome.DONE) {
-      backends.completed(leg.backend);
+      backends.completed(leg.backend, request.report);
       request.packet.payload().release();
       request = null;
       return;
@@ -445,11 +498,23 @@ public final class ProxySession {
               new Packet(
                   Unpooled.wrappedBuffer(report.rest()), report.restSequence(), Discard.NONE));
     }
-    request.primaryOnly = report.outcome() != Outcome.REROUTE;
-    if (report.outcome() == Outcome.UNAVAILABLE) {
-      leg.backend.failed(clock.nanoTime());
-    } else if (holder == null && request.statement() != null) {
-      store.needsPrimary(request.statement());
+    switch (report.outcome()) {
+      case REPORT -> request.report = true;
+      case REROUTE -> request.primaryOnly = false;
+      case UNAVAILABLE -> {
+        leg.backend.failed(clock.nanoTime());
+        if (leg.home() || holder != null) {
+          request.primaryOnly = true;
+        } else {
+          request.failedOn(leg.backend);
+        }
+      }
+      default -> {
+        request.primaryOnly = true;
+        if (holder == null && request.statement() != null) {
+          store.needsPrimary(request.statement());
+        }
+      }
     }
   }
 
@@ -500,6 +565,9 @@ public final class ProxySession {
           "Connection closed. The primary did not accept the variables and statements of this"
               + " session, and nothing was executed. Reconnect, and keep fewer.");
     } else {
+      if (!leg.home() && (leg == running || leg == chosen) && request.report) {
+        request.failedOn(leg.backend);
+      }
       release(leg, false);
     }
   }

@@ -9,6 +9,8 @@ import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.StateKey;
 import java.nio.charset.Charset;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The command that a session is routing or running, kept until it can no longer be repeated. */
 final class Request {
@@ -32,8 +34,17 @@ final class Request {
 
   final Packet packet;
 
-  /** Whether a replica has declined or failed the command. */
+  /** Whether only the primary remains to run the command. */
   boolean primaryOnly;
+
+  /** Whether the command is a query that any node may run. Set when it is routed. */
+  boolean movableQuery;
+
+  /** Whether a node has declined the command as expensive. No node is asked to do so again. */
+  boolean report;
+
+  /** The replicas that are not tried again, because they have failed the command. */
+  List<Backend> failedReplicas = List.of();
 
   /** Whether the client has received a part of the reply. */
   boolean answered;
@@ -43,6 +54,12 @@ final class Request {
 
   Request(Packet packet) {
     this.packet = packet;
+  }
+
+  /** A report tries all report replicas, but only one other. */
+  void failedOn(Backend replica) {
+    failedReplicas = Stream.concat(failedReplicas.stream(), Stream.of(replica)).toList();
+    primaryOnly = report && replica.role() != Backend.Role.REPORT_REPLICA;
   }
 
   private int command() {

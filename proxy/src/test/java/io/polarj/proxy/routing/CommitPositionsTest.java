@@ -56,7 +56,8 @@ final class CommitPositionsTest implements Clock {
 
   private static Backend newPrimary() {
     Address none = new Address("", 0);
-    return new Backend(new Member("a", Member.Phase.RUNNING, 1, 0, none, none), true);
+    return new Backend(
+        new Member("a", Member.Phase.RUNNING, 1, 0, none, none), Backend.Role.PRIMARY);
   }
 
   private SessionIo.Link connect(Backend node) {

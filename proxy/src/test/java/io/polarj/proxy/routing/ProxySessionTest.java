@@ -32,9 +32,13 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,16 +48,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts the nodes of a cluster in virtual time. Node {@code a} starts as the primary. */
 final class ProxySessionTest {
-  private static final Status IDLE = new Status(false, false, true, false, 3600, 1 << 20, true);
+  private static final Status IDLE =
+      new Status(false, false, true, false, 3600, 1 << 20, true, true);
   private static final Status IN_TRANSACTION =
-      new Status(true, false, true, false, 3600, 1 << 20, true);
+      new Status(true, false, true, false, 3600, 1 << 20, true, true);
   private static final Status WITHHOLDING =
-      new Status(false, true, true, false, 3600, 1 << 20, true);
+      new Status(false, true, true, false, 3600, 1 << 20, true, true);
+  private static final Status RELEASE_0_4 =
+      new Status(false, false, true, false, 3600, 1 << 20, false, false);
   private static final StateKey X = Kind.USER_VARIABLE.key("x");
 
-  private final Backends backends = new Backends(Duration.ofSeconds(30));
+  private Backends backends = new Backends(Duration.ofSeconds(30), Set.of());
   private long nanos;
   private long term;
+  private final Set<String> nodesOfRelease04 = new HashSet<>();
   private final MemoryPool memory = new MemoryPool(16 << 20);
   private long connectionIds;
   private Client client;
@@ -104,6 +112,19 @@ final class ProxySessionTest {
         }
       }
 
+      Status idle() {
+        return nodesOfRelease04.contains(node) ? RELEASE_0_4 : IDLE;
+      }
+
+      boolean mayDecline() {
+        return frames.reversed().stream()
+            .flatMap(
+                frame -> frame instanceof Command command ? Stream.of(command) : Stream.empty())
+            .findFirst()
+            .orElseThrow()
+            .declineReport();
+      }
+
       void apply(List<StateChange> changes) {
         changes.forEach(change -> state.compute(change.key(), (_, _) -> change.value()));
       }
@@ -142,7 +163,7 @@ final class ProxySessionTest {
       for (FakeLink link : List.copyOf(links)) {
         if (link.opening && acceptsLinks) {
           link.opening = false;
-          link.report(Outcome.DONE, IDLE);
+          link.report(Outcome.DONE, link.idle());
         }
       }
     }
@@ -219,7 +240,7 @@ final class ProxySessionTest {
     Stream.of(replicas).forEach(name -> states.put(name, MemberState.REPLICA));
     Address none = new Address("", 0);
     List<Member> members =
-        Stream.of("a", "b", "c")
+        Stream.of("a", "b", "c", "d")
             .map(name -> new Member(name, Member.Phase.RUNNING, 1, 0, none, none))
             .toList();
     Appointment appointment = new Appointment(term, primary, primary.isEmpty() ? 0 : 1, 0);
@@ -279,7 +300,7 @@ final class ProxySessionTest {
   @ParameterizedTest
   @ValueSource(strings = {"SELECT", "SET"})
   void noPositionIsFetchedUnlessBothNodesReportAStrictSession(String sql) {
-    client.run(sql, new Status(false, false, true, false, 3600, 1 << 20, false));
+    client.run(sql, new Status(false, false, true, false, 3600, 1 << 20, false, true));
     client.fetchesPositions = true;
     assertThat(positionSentTo(client.run("SELECT", IDLE))).isEqualTo(Position.NONE);
     assertThat(client.positionRequests).isZero();
@@ -309,7 +330,7 @@ final class ProxySessionTest {
     client.run("SELECT 1", IDLE);
     client.run("BEGIN", IN_TRANSACTION);
     client.run("SELECT 2", IN_TRANSACTION);
-    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20, true));
+    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20, true, true));
     client.run("SELECT 3", IDLE);
     client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);
     client.run("COMMIT", IDLE);
@@ -398,6 +419,154 @@ final class ProxySessionTest {
     client.run("INSERT", IDLE);
     assertThat(client.executed)
         .endsWith("b:KILL", "a aside:KILL", "b:CREATE", "a aside:CREATE", "a:INSERT");
+  }
+
+  /** Restarts the proxy with these report replicas. Node {@code a} is the primary. */
+  private void reserve(Set<String> reportReplicas, String... replicas) {
+    backends = new Backends(Duration.ofSeconds(30), reportReplicas);
+    client = null;
+    topology("a", replicas);
+    client = new Client();
+  }
+
+  /**
+   * Runs a query on nodes that decline it whenever they may, if it is expensive. Returns the nodes
+   * that received it. {@code fault} may end the attempt of a node, and then returns true.
+   */
+  private String route(boolean expensive, Predicate<Client.FakeLink> fault) {
+    StringBuilder nodes = new StringBuilder();
+    client.query("SELECT");
+    while (true) {
+      Client.FakeLink link = client.running;
+      assertThat(nodes.append(link.node)).as("a loop").hasSizeLessThan(8);
+      assertThat(link.mayDecline() && nodesOfRelease04.contains(link.node)).isFalse();
+      if (fault.test(link)) {
+        continue;
+      }
+      boolean declines = expensive && link.mayDecline();
+      link.report(declines ? Outcome.REPORT : Outcome.DONE, link.idle());
+      if (!declines) {
+        return nodes.toString();
+      }
+    }
+  }
+
+  private String route(boolean expensive) {
+    return route(expensive, _ -> false);
+  }
+
+  /** The nodes take longer to give up than the proxy avoids them. */
+  private Predicate<Client.FakeLink> failing(String nodes, boolean crash) {
+    return link -> {
+      if (!nodes.contains(link.node)) {
+        return false;
+      }
+      nanos += TimeUnit.SECONDS.toNanos(2);
+      if (crash) {
+        link.breaks();
+      } else {
+        link.report(Outcome.UNAVAILABLE, link.idle());
+      }
+      return true;
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // report replicas, replicas, nodes of release 0.4, route of a read, route of a report
+    "'', b, '', b, b",
+    "c, bc, '', b, bc",
+    "c, c, '', a, ac",
+    "c, b, '', b, bb",
+    "c, '', '', a, aa",
+    "ac, bc, '', b, bc",
+    "c, bc, b, b, b",
+    "c, bc, c, b, bc",
+    "c, c, a, c, c"
+  })
+  void reportsAndOtherReadsGetSeparateNodes(
+      String reserved, String replicas, String old, String read, String report) {
+    nodesOfRelease04.addAll(names(old));
+    reserve(names(reserved), names(replicas).toArray(String[]::new));
+    for (int i = 0; i < 2 * ProxySession.READS_PER_TURN; i++) {
+      assertThat(route(false)).isEqualTo(read);
+      assertThat(route(true)).isEqualTo(report);
+    }
+    long declined = report.length() == 1 ? 0 : 2 * ProxySession.READS_PER_TURN;
+    assertThat(backends.reports()).isEqualTo(report.endsWith("c") ? declined : 0);
+    assertThat(backends.reportsElsewhere()).isEqualTo(report.endsWith("c") ? 0 : declined);
+  }
+
+  private static Set<String> names(String letters) {
+    return letters.chars().mapToObj(Character::toString).collect(Collectors.toSet());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c, bc?d", "d, bd?c", "cd, b(cd|dc)b"})
+  void aReportTriesEachReportReplicaOnce(String failing, String route) {
+    for (boolean crash : List.of(false, true)) {
+      reserve(Set.of("c", "d"), "b", "c", "d");
+      for (int i = 0; i < ProxySession.READS_PER_TURN; i++) {
+        assertThat(route(true, failing(failing, crash))).matches(route);
+      }
+    }
+  }
+
+  @Test
+  void aReportEndsOnThePrimaryIfAllReplicasLag() {
+    reserve(Set.of("c"), "b", "c");
+    assertThat(route(true, failing("b", false))).isEqualTo("bac");
+    elapse(TimeUnit.SECONDS.toNanos(1));
+    assertThat(route(true, failing("bc", false))).isEqualTo("baca");
+  }
+
+  @Test
+  void aReportThatNeedsThePrimaryStaysThere() {
+    reserve(Set.of("c"), "c");
+    client.query("SELECT").report(Outcome.REPORT, IDLE);
+    client.running.report(Outcome.NEEDS_PRIMARY, IDLE);
+    assertThat(client.executed).containsExactly("a:SELECT", "c:SELECT", "a:SELECT");
+    assertThat(client.running.mayDecline()).isFalse();
+  }
+
+  @Test
+  void hintsTransactionsAndLocksKeepAReportInPlace() {
+    reserve(Set.of("c"), "c");
+    assertThat(
+            List.of(
+                client.run("/* FORCE_PRIMARY */ SELECT", IDLE).mayDecline(),
+                client.run("START TRANSACTION READ ONLY", IN_TRANSACTION).mayDecline(),
+                client.run("COMMIT", IDLE).mayDecline(),
+                client.run("BEGIN", IN_TRANSACTION).mayDecline(),
+                client.run("SELECT", IN_TRANSACTION).mayDecline(),
+                client.run("COMMIT", IDLE, set(Kind.USER_LOCKS.key(), 1)).mayDecline(),
+                client.run("SELECT", IDLE).mayDecline()))
+        .containsOnly(false);
+    assertThat(client.executed)
+        .map(line -> line.charAt(0))
+        .containsExactly('a', 'c', 'c', 'a', 'a', 'a', 'a');
+  }
+
+  @Test
+  void theReservationFollowsTheNodeThroughChangesOfThePrimary() {
+    reserve(Set.of("c"), "c");
+    promote("", "c");
+    assertThat(route(false)).isEqualTo("c");
+    promote("c", "a");
+    assertThat(route(true)).isEqualTo("aa");
+    promote("a", "c");
+    assertThat(List.of(route(false), route(true))).containsExactly("a", "ac");
+  }
+
+  @Test
+  void aReportKeepsTheCommitPositionOfItsStrictRead() {
+    reserve(Set.of("c"), "b", "c");
+    client.fetchesPositions = true;
+    client.query("SELECT");
+    client.session.commitPositionReceived(new Position(5, 7));
+    client.running.report(Outcome.REPORT, IDLE);
+    assertThat(client.executed).containsExactly("b:SELECT", "c:SELECT");
+    assertThat(positionSentTo(client.running)).isEqualTo(new Position(5, 7));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.polarj.server.cluster;
 
 import io.polarj.platform.net.Address;
 import io.polarj.server.backup.BackupTargets;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
@@ -106,6 +107,8 @@ public record ClusterStart(
   private void prepare(DataDirectory directory, HostPlan plan) {
     ClusterIdentity cluster = plan.cluster();
     ClusterIdentity previous = ClusterIdentity.read(data);
+    // A proxy would refuse the names only after the other roles have started.
+    cluster.hosts().reportReplicas(plan.settings().get(ClientKeys.PROXY_REPORT_REPLICAS));
     plan.checkMachine(previous != null);
     try {
       if (previous == null) {

@@ -10,6 +10,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** The settings of the SQL listeners and the proxy. */
@@ -53,6 +54,12 @@ public final class ClientKeys {
           duration(SECONDS, "1s", "1h"),
           "30s",
           "Time that a command waits in the proxy for a primary before it fails.");
+  public static final Setting<List<String>> PROXY_REPORT_REPLICAS =
+      SUBJECT.declare(
+          "proxy.report.replicas",
+          ValueType.nodeName().list(),
+          "",
+          "Replicas to which the proxy sends expensive queries, and no others if it can avoid it.");
   public static final Setting<Boolean> PERSISTED_VARIABLES =
       SUBJECT.declare(
           "persisted.variables",

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -44,6 +45,22 @@ public sealed interface Hosts permits OneHost, SeveralHosts {
 
   /** The names that an added replica can have, in order of preference. */
   Stream<String> replicaNames();
+
+  /** The names of all nodes that the cluster can have. A switchover makes any of them a replica. */
+  List<String> nodeNames();
+
+  /** Returns the value of {@code proxy.report.replicas}, if the cluster can have those nodes. */
+  default Set<String> reportReplicas(List<String> names) {
+    for (String name : names) {
+      if (!nodeNames().contains(name)) {
+        throw new StartException(
+            "%s: this cluster cannot have a replica named '%s'; choose from %s"
+                .formatted(
+                    ClientKeys.PROXY_REPORT_REPLICAS.name(), name, String.join(", ", nodeNames())));
+      }
+    }
+    return Set.copyOf(names);
+  }
 
   /** The node that this host runs when asked for this replica. */
   NodeSpec replica(NodeSpec requested);

@@ -2,6 +2,7 @@ package io.polarj.server.config;
 
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -65,6 +66,11 @@ record OneHost(Host self) implements Hosts {
   @Override
   public Stream<String> replicaNames() {
     return IntStream.iterate(1, number -> number + 1).mapToObj(NodeSpec::name);
+  }
+
+  @Override
+  public List<String> nodeNames() {
+    return IntStream.rangeClosed(0, Topology.MAX_MEMBERS).mapToObj(NodeSpec::name).toList();
   }
 
   @Override

@@ -67,6 +67,11 @@ record SeveralHosts(List<Host> all, Host self) implements Hosts {
   }
 
   @Override
+  public List<String> nodeNames() {
+    return replicaNames().toList();
+  }
+
+  @Override
   public NodeSpec replica(NodeSpec requested) {
     int primaryPort = requested.primaryPort();
     return new NodeSpec(self.node(), self.id(), primaryPort + 1, primaryPort, true);

@@ -71,6 +71,15 @@ public final class TopologyFile {
     requireStorage(new SettingValues(common).get(VolumeKeys.STORAGE_COPIES));
     requireRoles();
     requireZonesForLogMode();
+    requireReportReplicas(new SeveralHosts(all, all.getFirst()));
+  }
+
+  /** Refuses the file before any host's proxy would fail to start with it. */
+  private void requireReportReplicas(Hosts cluster) {
+    sections()
+        .forEach(section ->
+            cluster.reportReplicas(
+                new SettingValues(section).get(ClientKeys.PROXY_REPORT_REPLICAS)));
   }
 
   private StorageMode mode() {

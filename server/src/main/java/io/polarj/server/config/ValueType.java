@@ -91,6 +91,12 @@ public record ValueType<T>(String allowed, Function<String, T> parser, Predicate
                 .toList());
   }
 
+  static ValueType<String> nodeName() {
+    return new ValueType<>(
+        "a node's name in `polarj status`, such as replica-2 or node-3",
+        text -> checked(lowerCase(text), name -> name.matches("primary|(replica|node)-\\d+")));
+  }
+
   static ValueType<String> hostOrOff() {
     return new ValueType<>(
         host().allowed + ", or off",

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,7 @@ public final class ProxyRole implements Role {
   private final String name;
   private final Duration drainLimit;
   private final Path logDirectory;
+  private final Set<String> reportReplicas;
   private final ProxyServer server;
   private final ThreadLoop loop;
   private final Network network;
@@ -57,12 +59,14 @@ public final class ProxyRole implements Role {
     name = cluster.hosts().serviceName("proxy", cluster.hosts().self().name());
     drainLimit = settings.get(FailoverKeys.DRAIN_TIMEOUT);
     logDirectory = data.resolve("log");
+    reportReplicas = cluster.hosts().reportReplicas(settings.get(ClientKeys.PROXY_REPORT_REPLICAS));
     server =
         new ProxyServer(
             new LinkSockets(networks.relayTls()),
             networks.localNodes(),
             SqlTls.forClients(settings),
-            settings.get(ClientKeys.PROXY_PRIMARY_WAIT));
+            settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
+            reportReplicas);
     try {
       server.listen(settings.get(ClientKeys.MYSQL_HOST), port);
     } catch (IOException e) {
@@ -121,11 +125,18 @@ public final class ProxyRole implements Role {
             "connections", String.valueOf(counters.connections()),
             "primary_commands", String.valueOf(counters.primaryCommands()),
             "replica_commands", String.valueOf(counters.replicaCommands()),
+            "reports", String.valueOf(counters.reports()),
+            "reports_elsewhere", String.valueOf(counters.reportsElsewhere()),
             "pid", String.valueOf(ProcessHandle.current().pid()));
     String state =
         "%d connections, %d commands on the primary, %d on replicas"
             .formatted(
                 counters.connections(), counters.primaryCommands(), counters.replicaCommands());
+    if (!reportReplicas.isEmpty()) {
+      state +=
+          "; %d reports on report replicas, %d elsewhere"
+              .formatted(counters.reports(), counters.reportsElsewhere());
+    }
     return new ServiceInfo(
         name, ServiceKind.PROXY, incarnation, address, 0, 0, 0, 0, 0, state, details);
   }

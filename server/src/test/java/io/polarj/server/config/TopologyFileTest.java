@@ -7,6 +7,7 @@ import io.polarj.platform.net.Address;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,25 @@ final class TopologyFileTest {
     assertThat(settings.get(FailoverKeys.DRAIN_TIMEOUT)).hasSeconds(10);
     assertThat(settings.get(LogKeys.SLOW_QUERY_LOG)).isTrue();
     assertThat(settings.warnings()).singleElement().asString().contains("chunkservers: replaced");
+  }
+
+  @Test
+  void reportReplicasMustBeNodesThatTheClusterCanHave() throws IOException {
+    Path file = data.resolve(TopologyFile.FILE);
+    String setting = "proxy.report.replicas = ";
+    TopologyFile.parse(file, setting + "node-7, NODE-3\n" + TOPOLOGY);
+    for (String name : List.of("node-1", "node-2", "replica-1", "primary")) {
+      assertThatThrownBy(() -> TopologyFile.parse(file, setting + name + "\n" + TOPOLOGY))
+          .hasMessageEndingWith("named '" + name + "'; choose from node-7, node-3");
+    }
+    assertThatThrownBy(() -> TopologyFile.parse(file, setting + "b\n" + TOPOLOGY))
+        .hasMessageContaining("such as replica-2");
+
+    Hosts oneHost = OneHost.at("127.0.0.1", 3);
+    assertThat(oneHost.reportReplicas(List.of("primary", "replica-15"))).hasSize(2);
+    for (String name : List.of("replica-0", "replica-01", "replica-17", "node-1")) {
+      assertThatThrownBy(() -> oneHost.reportReplicas(List.of(name))).hasMessageContaining(name);
+    }
   }
 
   @Test

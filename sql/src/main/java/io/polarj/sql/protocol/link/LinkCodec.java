@@ -51,6 +51,11 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int POSITION = 9;
   private static final int COMMAND_WITH_POSITION = 10;
 
+  /** The flags of a command. */
+  private static final int ASIDE = 1;
+
+  private static final int DECLINE_REPORT = 2;
+
   private static final Discard[] DISCARDS = Discard.values();
   private static final Outcome[] OUTCOMES = Outcome.values();
   private static final StateKey.Kind[] KINDS = StateKey.Kind.values();
@@ -93,7 +98,9 @@ public final class LinkCodec extends ByteToMessageDecoder {
           writePosition(out.writeByte(COMMAND_WITH_POSITION), command.latestCommit());
         }
         out.writeByte(command.sequence());
-        out.writeByte(command.discard().ordinal()).writeBoolean(command.aside());
+        out.writeByte(command.discard().ordinal());
+        out.writeByte(
+            (command.aside() ? ASIDE : 0) | (command.declineReport() ? DECLINE_REPORT : 0));
         writeChanges(out, command.changes());
       }
       case Position position -> writePosition(out.writeByte(POSITION), position);
@@ -116,6 +123,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeChanges(out, report.changes());
         writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
         out.writeByte(report.restSequence()).writeBoolean(status.strict());
+        out.writeBoolean(status.declinesReports());
       }
       case Signal signal -> out.writeByte(SIGNAL).writeByte(signal.ordinal());
     }
@@ -179,9 +187,16 @@ public final class LinkCodec extends ByteToMessageDecoder {
         Position latestCommit = type == COMMAND ? Position.NONE : readPosition(in);
         int sequence = in.readUnsignedByte();
         Discard discard = DISCARDS[in.readByte()];
-        boolean aside = in.readBoolean();
+        int flags = in.readByte();
         List<StateChange> changes = readChanges(in);
-        yield new Command(in.retainedSlice(), sequence, discard, aside, changes, latestCommit);
+        yield new Command(
+            in.retainedSlice(),
+            sequence,
+            discard,
+            (flags & ASIDE) != 0,
+            (flags & DECLINE_REPORT) != 0,
+            changes,
+            latestCommit);
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA -> new Data(in.retainedSlice());
@@ -210,9 +225,17 @@ public final class LinkCodec extends ByteToMessageDecoder {
     byte[] rest = readBytes(in);
     int restSequence = in.readUnsignedByte();
     boolean strict = in.isReadable() && in.readBoolean(); // Release 0.4 ends before it.
+    boolean declinesReports = in.isReadable() && in.readBoolean();
     Status status =
         new Status(
-            holdsNode, withholds, autocommit, readOnly, waitTimeoutSeconds, maxPacketBytes, strict);
+            holdsNode,
+            withholds,
+            autocommit,
+            readOnly,
+            waitTimeoutSeconds,
+            maxPacketBytes,
+            strict,
+            declinesReports);
     return new Report(outcome, status, changes, endedTransaction, rest, restSequence);
   }
 

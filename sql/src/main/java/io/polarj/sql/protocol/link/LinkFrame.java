@@ -48,6 +48,8 @@ public sealed interface LinkFrame {
    * @param readOnly whether the next transaction may run on a replica
    * @param strict whether the session may read at that level. Release 0.4 never reports it, and
    *     does not understand the frames with a commit position.
+   * @param declinesReports whether the node understands {@link Command#declineReport}, which
+   *     release 0.4 would take for {@code aside}
    */
   record Status(
       boolean holdsNode,
@@ -56,7 +58,8 @@ public sealed interface LinkFrame {
       boolean readOnly,
       int waitTimeoutSeconds,
       int maxPacketBytes,
-      boolean strict) {}
+      boolean strict,
+      boolean declinesReports) {}
 
   /**
    * The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients.
@@ -84,6 +87,7 @@ public sealed interface LinkFrame {
    * A packet from the client, preceded by the state changes that other nodes have made.
    *
    * @param aside whether a replica has the session's read-only transaction open
+   * @param declineReport whether an expensive first statement returns as {@link Outcome#REPORT}
    * @param latestCommit a position that was requested after the packet arrived, or NONE
    */
   record Command(
@@ -91,6 +95,7 @@ public sealed interface LinkFrame {
       int sequence,
       Discard discard,
       boolean aside,
+      boolean declineReport,
       List<StateChange> changes,
       Position latestCommit)
       implements LinkFrame {}

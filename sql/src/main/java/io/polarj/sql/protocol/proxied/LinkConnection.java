@@ -249,6 +249,7 @@ final class LinkConnection implements ServedConnection {
       throw new PacketChannel.Closed("cannot restore the session: " + e.getMessage(), e);
     }
     mark = packets.writer().mark();
+    placement.declineReports(command.declineReport());
     if (command.aside()) {
       session.transactions().start(true, false);
       aside = session.transactions().require();
@@ -260,6 +261,7 @@ final class LinkConnection implements ServedConnection {
   /** Makes the results so far final, so that only the remaining statements can be redirected. */
   private void betweenStatements() {
     mark = packets.writer().mark();
+    placement.declineReports(false); // Only the first statement is known to be a query.
     if (placement.offloaded() || aside != null || !placement.holdsNode()) {
       state.checkpoint(false);
     }
@@ -311,7 +313,8 @@ final class LinkConnection implements ServedConnection {
         Math.toIntExact(
             client.idleTimeoutSeconds(transactionOnReplica || session.transactions().open())),
         Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
-        session.consistency().mayBeStrict());
+        session.consistency().mayBeStrict(),
+        true);
   }
 
   /** Hands the session to the proxy. Closing first could discard the report in transit. */
