@@ -52,12 +52,12 @@ final class CostReport {
     figures.put("Machine busy, idle, stolen", run -> shares(run.machine()));
     figures.put("Per transaction:", _ -> "");
     figures.put("CPU, us", run -> each(run, run.total().totalCpuNanos() / 1e3));
-    figures.put("Context switches", run -> each(run, run.total().switches()));
+    figures.put("Context switches", run -> each(run, (double) run.total().switches()));
     figures.put("KiB read", run -> each(run, run.total().readBytes() / 1024.0));
     figures.put("KiB written", run -> each(run, run.total().writtenBytes() / 1024.0));
-    figures.put("Machine's disk reads", run -> each(run, run.machine().reads()));
-    figures.put("Machine's disk writes", run -> each(run, run.machine().writes()));
-    figures.put("Machine's disk flushes", run -> each(run, run.machine().flushes()));
+    figures.put("Machine's disk reads", run -> each(run, (double) run.machine().reads()));
+    figures.put("Machine's disk writes", run -> each(run, (double) run.machine().writes()));
+    figures.put("Machine's disk flushes", run -> each(run, (double) run.machine().flushes()));
     for (Cost counted : runs) {
       for (String name : counted.counters().keySet()) {
         figures.put(
@@ -93,7 +93,7 @@ final class CostReport {
         run.server(),
         role,
         each(run, usage.totalCpuNanos() / 1e3),
-        each(run, usage.switches()),
+        each(run, (double) usage.switches()),
         threads);
   }
 
