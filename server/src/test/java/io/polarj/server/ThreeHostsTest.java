@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,11 @@ final class ThreeHostsTest {
     Tool.run(init, Tool.asOptions(Tool.SMALL + settings)).done();
     Program.run("cp", "-a", data(2).toString(), root.resolve("bundle").toString());
     start(ALL);
-    load = new TransferLoad(ALL.stream().map(host -> url(host, port)).toList());
+    load =
+        new TransferLoad(
+            ALL.stream()
+                .flatMap(host -> Stream.of(url(host, port), url(host, port + 99)))
+                .toList());
     everyPortOfEveryHostServes();
     aSnapshotIsChecked();
     awaitScheduledBackup();
@@ -119,8 +124,7 @@ final class ThreeHostsTest {
   }
 
   private void thePrimarysHostStopsAndReturnsWithoutItsDiskDirectory() throws Exception {
-    makePrimary(3);
-    running.remove(3).close();
+    storageLeavesAfterThePromotionAndHandsOverItsChunks(3);
     load.awaitEveryWriter();
     verify(1);
 
@@ -136,6 +140,23 @@ final class ThreeHostsTest {
     Files.move(away, directory);
     start(List.of(3));
     TestSite.await("the cluster is healthy", () -> tool(3, "host", "wait").code() == 0);
+  }
+
+  /** In any other order, the writers would wait for timeouts and elections. */
+  private void storageLeavesAfterThePromotionAndHandsOverItsChunks(int primary) {
+    TestSite.await("the cluster is healthy", () -> tool(primary, "host", "wait").code() == 0);
+    makePrimary(primary);
+    try (RecordedLog log =
+        new RecordedLog(
+            "io.polarj.server.node.DatabaseNode", "io.polarj.storage.chunkserver.Departure")) {
+      running.remove(primary).close();
+      assertThat(log.text())
+          .containsPattern(
+              "(?s)the promotion of node-\\d took \\d+ ms: election \\d+, fencing \\d+, mount \\d+,"
+                  + " redo scan \\d+ \\(\\d+ groups read, [^)]+ adopted\\), engine \\d+,"
+                  + " services \\d+, lease wait \\d+\n"
+                  + ".*node %d01: transferred the leadership".formatted(primary));
+    }
   }
 
   /** Also the host that was down while its successor took over. */
