@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -53,7 +55,7 @@ final class ThreeHostsTest {
 
   @Test
   void clusterServesEverywhereAndOutlivesAHostAndItsDisk() throws Exception {
-    port = TestPorts.freeBase();
+    port = TestPorts.baseForSeveralHosts();
     String[] init = {
       "init",
       "--dir",
@@ -246,17 +248,25 @@ final class ThreeHostsTest {
     start(hosts, /* replace= */ false);
   }
 
+  /** Reports the first host that fails, because the others would wait for it. */
   private void start(List<Integer> hosts, boolean replace) throws Exception {
-    for (Future<?> start : hosts.stream().map(host -> launch(host, replace)).toList()) {
-      start.get(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    CompletionService<Cluster> started = new ExecutorCompletionService<>(starts);
+    hosts.forEach(host -> started.submit(() -> launch(host, replace)));
+    for (int i = 0; i < hosts.size(); i++) {
+      Future<Cluster> next = started.poll(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
+      assertThat(next)
+          .as("the start of hosts %s; running: %s", hosts, running.keySet())
+          .isNotNull();
+      next.get();
     }
   }
 
-  private Future<?> launch(int host, boolean replace) {
+  private Cluster launch(int host, boolean replace) {
     TopologySource bundle =
         TopologySource.file(data(host), Optional.empty(), Optional.empty(), replace);
-    ClusterStart start = new ClusterStart(data(host), bundle, false, Optional.empty());
-    return starts.submit(() -> running.put(host, start.run(_ -> {})));
+    Cluster cluster = new ClusterStart(data(host), bundle, false, Optional.empty()).run(_ -> {});
+    running.put(host, cluster);
+    return cluster;
   }
 
   private void verify(int host) throws SQLException {

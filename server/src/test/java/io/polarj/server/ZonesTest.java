@@ -48,7 +48,7 @@ final class ZonesTest {
 
   @BeforeEach
   void choosePorts() throws IOException {
-    port = TestPorts.freeBase();
+    port = TestPorts.baseForSeveralHosts();
   }
 
   @AfterEach

@@ -10,6 +10,7 @@ import java.util.List;
  */
 public final class TestPorts {
   private static final List<PortBlock> RESERVED = new ArrayList<>();
+  private static final List<PortBlock> USED_ONCE = new ArrayList<>();
 
   private TestPorts() {}
 
@@ -21,5 +22,15 @@ public final class TestPorts {
     }
     RESERVED.add(PortBlock.reserve());
     return RESERVED.getLast().base();
+  }
+
+  /**
+   * A block that no other test gets, for a cluster on several loopback addresses. The last host to
+   * stop may abandon its node, which keeps ports on an address that {@link #freeBase} does not
+   * probe.
+   */
+  public static synchronized int baseForSeveralHosts() throws IOException {
+    USED_ONCE.add(PortBlock.reserve());
+    return USED_ONCE.getLast().base();
   }
 }
