@@ -91,18 +91,6 @@ public final class CollationOrder {
         : CollationTable.of(collation).sameWeights(left, right);
   }
 
-  /** The first position from {@code from} on with the {@link #sameCharacter}, or the length. */
-  public static int nextCharacter(Collation collation, String value, int from, int wanted) {
-    int at =
-        collation.isBin() || collation.isOutdated()
-            ? from
-            : CollationTable.of(collation).skipOtherAscii(value, from, wanted);
-    while (at < value.length() && !sameCharacter(collation, value.codePointAt(at), wanted)) {
-      at += Character.charCount(value.codePointAt(at));
-    }
-    return at;
-  }
-
   /**
    * Appends the sort key. That of BINARY may hold any bytes. Other keys are either {@link
    * #selfTerminating} or contain no zero byte.

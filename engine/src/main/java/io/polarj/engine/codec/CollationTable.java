@@ -34,7 +34,6 @@ public final class CollationTable {
           [Collation.DECLARABLE.stream().mapToInt(Collation::id).max().orElseThrow() + 1];
 
   private static final int LEVEL_SEPARATOR = 1;
-  private static final int ASCII = 128;
 
   /** MySQL omits this level from the weight string of a text without kana. */
   private static final int KANA_LEVEL = 3;
@@ -42,9 +41,6 @@ public final class CollationTable {
   private final WeightLevel[] levels;
   private final CodePointMap upper;
   private final CodePointMap lower;
-
-  /** For each ASCII character, the lowest one with the same weights. */
-  private final byte[] asciiClasses = new byte[ASCII];
 
   private CollationTable(Collation source) {
     Map<String, List<int[]>> sections = read("collations/" + source.sqlName() + ".gz");
@@ -56,7 +52,6 @@ public final class CollationTable {
             .toArray(WeightLevel[]::new);
     upper = new CodePointMap(sections.get("[upper]"));
     lower = new CodePointMap(sections.get("[lower]"));
-    classifyAscii();
   }
 
   private CollationTable(Collation source, CollationTable base) {
@@ -71,17 +66,6 @@ public final class CollationTable {
             .toArray(WeightLevel[]::new);
     upper = new CodePointMap(sections.get("[upper]"), base.upper::find);
     lower = new CodePointMap(sections.get("[lower]"), base.lower::find);
-    classifyAscii();
-  }
-
-  private void classifyAscii() {
-    for (int character = 0; character < ASCII; character++) {
-      int lowest = 0;
-      while (lowest < character && !sameWeights(lowest, character)) {
-        lowest++;
-      }
-      asciiClasses[character] = (byte) lowest;
-    }
   }
 
   private static IntStream levels(Map<String, List<int[]>> sections, String name) {
@@ -175,20 +159,6 @@ public final class CollationTable {
       }
     }
     return true;
-  }
-
-  /** Skips the ASCII characters whose weights differ from those of {@code wanted}. */
-  int skipOtherAscii(String value, int from, int wanted) {
-    int at = from;
-    if (wanted < ASCII) {
-      byte wantedClass = asciiClasses[wanted];
-      while (at < value.length()
-          && value.charAt(at) < ASCII
-          && asciiClasses[value.charAt(at)] != wantedClass) {
-        at++;
-      }
-    }
-    return at;
   }
 
   /** See {@link WeightLevel#compareAscii}. */

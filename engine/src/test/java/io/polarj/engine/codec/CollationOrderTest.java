@@ -83,23 +83,6 @@ class CollationOrderTest {
   }
 
   @Test
-  void searchFindsTheFirstEqualCharacter() {
-    String text = "x\0\1 _9sSßé日😀EeIiİı@[";
-    for (Collation collation : Collation.DECLARABLE) {
-      for (int wanted : (text + "q").codePoints().toArray()) {
-        int expected = 0;
-        while (expected < text.length()
-            && !CollationOrder.sameCharacter(collation, text.codePointAt(expected), wanted)) {
-          expected = text.offsetByCodePoints(expected, 1);
-        }
-        assertThat(CollationOrder.nextCharacter(collation, text, 0, wanted))
-            .as("%s: U+%X", collation, wanted)
-            .isEqualTo(expected);
-      }
-    }
-  }
-
-  @Test
   void keyVersion1KeepsItsOwnEqualities() {
     equal(Collation.UTF8MB4_0900_AI_CI_V1, "мой", "мои");
     ascending(UTF8MB4_0900_AI_CI, "мои", "мой");

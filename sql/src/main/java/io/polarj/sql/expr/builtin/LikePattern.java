@@ -106,7 +106,7 @@ public final class LikePattern {
       } else {
         starText += Character.charCount(value.codePointAt(starText));
         if (p == starPattern && wanted >= 0) {
-          starText = CollationOrder.nextCharacter(collation, value, starText, wanted);
+          starText = nextMatch(value, starText, wanted, collation);
         }
         p = starPattern;
         t = starText;
@@ -116,5 +116,18 @@ public final class LikePattern {
       p++;
     }
     return p == pattern.length();
+  }
+
+  /** The first position from {@code from} on that matches the character, or the length. */
+  private static int nextMatch(String value, int from, int wanted, Collation collation) {
+    int at = from;
+    while (at < value.length()) {
+      int found = value.codePointAt(at);
+      if (CollationOrder.sameCharacter(collation, found, wanted)) {
+        break;
+      }
+      at += Character.charCount(found);
+    }
+    return at;
   }
 }
