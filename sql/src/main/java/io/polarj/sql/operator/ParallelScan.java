@@ -158,7 +158,6 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
   }
 
   private RowSource rowsOf(PartQueue.Part<Result> next) {
-    execution.session().checkInterrupted();
     Supplier<RowCursor> stored = rowsOfParts.remove();
     RowSource rows = next.result() == null ? null : next.result().consume();
     if (rows != null) {

@@ -97,9 +97,13 @@ public final class PartQueue<R> implements AutoCloseable {
     }
   }
 
-  /** Returns the oldest part once it is finished, or null if there is none. */
+  /**
+   * Returns the oldest part once it is finished, or null if there is none. A part computes for
+   * milliseconds, so the session's thread waits for a processor before it runs or consumes one.
+   */
   public Part<R> poll() {
     while (true) {
+      execution.settings().beforeLongStep();
       Part<R> next;
       synchronized (this) {
         if (parts.isEmpty() || parts.getFirst().finished) {

@@ -64,7 +64,6 @@ public final class BatchRun implements AutoCloseable {
           return;
         }
         try {
-          statement.session().checkInterrupted();
           if (done.failure() instanceof RuntimeException failure) {
             throw failure;
           } else if (done.failure() != null) {
