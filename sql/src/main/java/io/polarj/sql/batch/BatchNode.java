@@ -45,6 +45,7 @@ public record BatchNode(
   @Override
   public RowSource open(Execution execution) {
     if (!execution.allowsBatches()) {
+      profile.abandoned("another part of the query fell back");
       return rows.open(execution);
     }
     execution.count(StatusCounter.POLARJ_BATCH_RUNS);

@@ -89,8 +89,8 @@ final class PlanRunner {
         Execution execution = new Execution(parameters, session, transaction, tables);
         execution.openPastTables(plan.basis().pastTimes());
         boolean mayDecline = session.placement().declinesReports() && !plan.writes();
-        ValueEstimates estimates =
-            mayDecline ? plan.basis().estimates().forCost() : plan.basis().estimates();
+        ValueEstimates recorded = plan.basis().estimates();
+        ValueEstimates estimates = mayDecline ? recorded.forCost() : recorded.forPlan();
         if (sizeClasses.isEmpty() && plan.basis().cacheable()) {
           String otherClasses = estimates.otherClasses(execution);
           if (otherClasses != null) {
@@ -112,6 +112,7 @@ final class PlanRunner {
           before = session.transactions().beforeWrites();
         }
         run(plan, execution, sink);
+        recorded.executed(execution);
         return;
       }
       throw SqlError.TABLE_DEF_CHANGED.with();

@@ -9,6 +9,7 @@ import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -99,6 +100,29 @@ class BatchExecutionTest {
   }
 
   @Test
+  void aCachedPlanForALargeRangeLeavesSmallOnesToRows() throws SQLException {
+    client.run("PREPARE s FROM 'SELECT SUM(k) AS large_first FROM t WHERE id < ?'");
+    assertThat(batchRunsFor(28_000, 10, 28_000)).containsExactly(1L, 0L, 1L);
+  }
+
+  @Test
+  void aCachedPlanForASmallRangeServesOnlyTheFirstLargeOne() throws SQLException {
+    client.run("PREPARE s FROM 'SELECT SUM(k) AS small_first FROM t WHERE id < ?'");
+    assertThat(batchRunsFor(10, 28_000, 28_000, 10)).containsExactly(0L, 0L, 1L, 0L);
+  }
+
+  private List<Long> batchRunsFor(int... limits) throws SQLException {
+    List<Long> runs = new ArrayList<>();
+    for (int limit : limits) {
+      long before = client.status("Polarj_batch_runs");
+      client.run("SET @limit = " + limit);
+      client.rows("EXECUTE s USING @limit");
+      runs.add(client.status("Polarj_batch_runs") - before);
+    }
+    return runs;
+  }
+
+  @Test
   void foundRowsCountsWhatAnOffsetSkips() throws SQLException {
     String query = "SELECT CONCAT(s, id) FROM t ORDER BY k, f LIMIT 40, 3";
     List<String> expected = byRows(query);
@@ -153,6 +177,13 @@ class BatchExecutionTest {
     assertThat(client.rows(query)).hasSize(1);
     assertThat(client.rows("SHOW WARNINGS")).hasSize(1);
     assertThat(client.status("Polarj_batch_fallbacks")).isPositive();
+  }
+
+  @Test
+  void theProfileShowsTheRowsThatReplaceLaterBatches() throws SQLException {
+    String query = "SELECT SUM(k / (id - 20000)) FROM t UNION ALL SELECT MAX(k) FROM t";
+    assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst())
+        .containsPattern("(?s)another part of the query fell back.*Table scan on t[^\\n]*actual");
   }
 
   @Test

@@ -124,6 +124,7 @@ public final class BatchChoice {
 
   private Planned cheaper(RelNode rel, Request request, Planned rows, boolean forced) {
     level.context().countBatchPlan();
+    level.context().values().hasRival();
     BatchPlanner planner = new BatchPlanner(level, byRows, forced, readsInTableOrder(rows.node()));
     Sort skipping = rel instanceof Sort sort && sort.offset != null ? sort : null;
     if (skipping != null && !(rows.node() instanceof SortNode)) {

@@ -22,13 +22,16 @@ import org.apache.calcite.rex.RexNode;
 /**
  * The estimates that depend on a statement's values and could have changed its plan, and its {@code
  * Assumptions}. An execution of the cached plan repeats them, and needs another plan if an estimate
- * falls into another size class or an assumption is false. Immutable.
+ * falls into another size class or an assumption is false. Thread-safe.
  */
 public final class ValueEstimates {
   private static final double SMALLEST_CLASS_ROWS = 16;
 
   /** The ratio between the limits of two successive classes. */
   private static final double CLASS_RATIO = 4;
+
+  /** Beside the work on this many rows, estimating the ranges again costs nothing. */
+  private static final long LARGE_WORK = 4096;
 
   private static final char UNKNOWN = '?';
   private static final char WHOLE_INDEX = '*';
@@ -44,6 +47,7 @@ public final class ValueEstimates {
   private final List<Assumption> assumptions;
   private final String planned;
   private final ValueEstimates forCost;
+  private volatile boolean hadLargeExecution;
 
   /** {@code forCost} is null if no further estimates affect the cost. */
   private ValueEstimates(
@@ -57,6 +61,20 @@ public final class ValueEstimates {
     StringBuilder classes = new StringBuilder(sizeClasses);
     assumptions.forEach(assumption -> classes.append(assumption.answer));
     this.planned = classes.toString();
+  }
+
+  /**
+   * The estimates that choose the plan. The size of a range without a rival matters only if it is
+   * large enough for batches, so a statement estimates it only once an execution has been large.
+   */
+  public ValueEstimates forPlan() {
+    return hadLargeExecution ? forCost() : this;
+  }
+
+  public void executed(Execution execution) {
+    if (execution.work() >= LARGE_WORK) {
+      hadLargeExecution = true;
+    }
   }
 
   /** Adds the estimates that could not have changed the plan, but could have made it expensive. */
@@ -191,7 +209,7 @@ public final class ValueEstimates {
       hasChoice |= !scan.equals(firstScan);
     }
 
-    /** Notes that other values could make another access path much cheaper than the chosen one. */
+    /** Notes that other values could make another plan much cheaper than the chosen one. */
     public void hasRival() {
       hasChoice = true;
     }
