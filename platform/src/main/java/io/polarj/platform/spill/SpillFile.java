@@ -24,6 +24,7 @@ public final class SpillFile implements AutoCloseable {
   private byte[] buffer = new byte[INITIAL_BUFFER_BYTES];
   private int buffered;
   private long flushed;
+  private long synced;
   private long reserved;
 
   SpillFile(SpillSpace space) {
@@ -93,11 +94,19 @@ public final class SpillFile implements AutoCloseable {
       for (ByteBuffer data = ByteBuffer.wrap(buffer, 0, buffered); data.hasRemaining(); ) {
         channel.write(data, flushed + data.position());
       }
+      flushed += buffered;
+      buffered = 0;
+      if (space.needsSync(unsyncedBytes())) {
+        channel.force(false);
+        synced = flushed;
+      }
     } catch (IOException e) {
       throw space.failure("write", e);
     }
-    flushed += buffered;
-    buffered = 0;
+  }
+
+  long unsyncedBytes() {
+    return flushed - synced;
   }
 
   /** Reads between 1 and {@code length} bytes, all of which must have been written. */

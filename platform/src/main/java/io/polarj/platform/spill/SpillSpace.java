@@ -22,6 +22,11 @@ public final class SpillSpace {
   private static final String PREFIX = "polarj-spill-";
   private static final long FREE_SPACE_CHECK_BYTES = 4 << 20;
 
+  /** A disk writes this much in a fraction of a second. The open files get equal shares of it. */
+  private static final long UNSYNCED_BYTES = 64 << 20;
+
+  private static final long MIN_SYNC_BYTES = 256 << 10;
+
   private final Path directory;
   private final long limitBytes;
   private final long keepFreeBytes;
@@ -35,7 +40,10 @@ public final class SpillSpace {
     this(directory, limitBytes, 0);
   }
 
-  /** Writes fail once the disk has less than {@code keepFreeBytes} left for its other users. */
+  /**
+   * A positive {@code keepFreeBytes} means that the disk has other users. Writes then fail once it
+   * has less than that left, and large files are {@linkplain #needsSync synced} as they grow.
+   */
   public SpillSpace(Path directory, long limitBytes, long keepFreeBytes) {
     this.keepFreeBytes = keepFreeBytes;
     this.directory = directory;
@@ -133,6 +141,15 @@ public final class SpillSpace {
           true,
           null);
     }
+  }
+
+  /**
+   * Whether a file must sync the bytes that it has written since its last sync. The kernel would
+   * otherwise collect gigabytes and write them at once, which stalls commits for seconds.
+   */
+  boolean needsSync(long unsyncedBytes) {
+    return keepFreeBytes > 0
+        && unsyncedBytes >= Math.max(MIN_SYNC_BYTES, UNSYNCED_BYTES / openFiles.get());
   }
 
   void closed(long reservedBytes) {

@@ -42,6 +42,21 @@ class SpillFileTest {
   }
 
   @Test
+  void filesOnASharedDiskLeaveLittleForTheKernelToWriteAtOnce() {
+    SpillSpace shared = new SpillSpace(directory, Long.MAX_VALUE, 1);
+    byte[] record = new byte[1 << 20];
+    try (SpillFile first = shared.newFile();
+        SpillFile second = shared.newFile()) {
+      for (int i = 0; i < 40; i++) {
+        first.writeBytes(record);
+        second.writeBytes(record);
+      }
+      assertThat(first.unsyncedBytes()).isBetween(7L << 20, 9L << 20);
+      assertThat(second.unsyncedBytes()).isBetween(7L << 20, 9L << 20);
+    }
+  }
+
+  @Test
   void openFileHasNoNameSoACrashLeavesNothing() {
     SpillSpace space = new SpillSpace(directory.resolve("new"), Long.MAX_VALUE);
     try (SpillFile file = space.newFile()) {

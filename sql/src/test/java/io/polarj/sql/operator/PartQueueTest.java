@@ -48,7 +48,8 @@ class PartQueueTest {
   private boolean runOnePart(Session session) {
     session.beginStatement("SELECT 1", false);
     Execution execution =
-        new Execution(new Object[0], session, session.transactions().beginStatement(), new Table[0]);
+        new Execution(
+            new Object[0], session, session.transactions().beginStatement(), new Table[0]);
     try (StatementMemory memory =
         StatementMemory.ofStatement(SpillSpace.inSystemDirectory(), session)) {
       execution.memory(memory);
