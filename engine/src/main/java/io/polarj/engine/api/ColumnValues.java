@@ -28,6 +28,8 @@ public interface ColumnValues {
   /** Copies the numbers of {@code count} rows, beginning at row {@code from}. */
   void read(int from, int count, long[] target, int targetOffset);
 
+  long number(int row);
+
   /** An entry of the dictionary, with the Java class that a {@link Row} gives it. */
   Object value(long position);
 

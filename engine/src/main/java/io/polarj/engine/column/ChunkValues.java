@@ -13,6 +13,11 @@ record ChunkValues(ColumnChunk chunk, RowCodec codec, int column) implements Col
   }
 
   @Override
+  public long number(int row) {
+    return chunk.number(row);
+  }
+
+  @Override
   public Object value(long position) {
     int entry = (int) position;
     return codec.value(column, chunk.bytes(), chunk.start(entry), chunk.start(entry + 1));

@@ -132,6 +132,22 @@ record ColumnChunk(Layout layout, byte[] bytes) {
     }
   }
 
+  long number(int row) {
+    return switch (layout.width) {
+      case 0 -> layout.min + row;
+      case Byte.BYTES -> restored(Byte.toUnsignedLong(bytes[row]), 0xff);
+      case Short.BYTES ->
+          restored(Short.toUnsignedLong((short) SHORT.get(bytes, row * Short.BYTES)), 0xffff);
+      case Integer.BYTES ->
+          restored(Integer.toUnsignedLong((int) INT.get(bytes, row * Integer.BYTES)), 0xffff_ffffL);
+      default -> (long) LONG.get(bytes, row * Long.BYTES);
+    };
+  }
+
+  private long restored(long stored, long storedNull) {
+    return stored == storedNull ? ColumnValues.NULL : layout.min + stored;
+  }
+
   /** The offset of a dictionary entry in the bytes. An entry ends where the next one starts. */
   int start(int entry) {
     if (layout.entryLength != VARIABLE_LENGTH) {

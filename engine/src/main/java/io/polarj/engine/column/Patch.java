@@ -91,6 +91,11 @@ final class Patch {
     }
 
     @Override
+    public long number(int row) {
+      return numbers[row];
+    }
+
+    @Override
     public Object value(long position) {
       int firstOwnEntry = cached.chunk().layout().entries();
       return position < firstOwnEntry

@@ -77,15 +77,35 @@ public record BatchScan(
     for (int from = 0; from < rows.count(); from += Batch.MAX_ROWS) {
       int first = from;
       int size = Math.min(Batch.MAX_ROWS, rows.count() - from);
-      out.accept(new Batch(size, width(), field -> vector(rows, field, first, size)));
+      out.accept(
+          new Batch(
+              size,
+              width(),
+              field -> vector(values(rows, field), field, first, size),
+              (field, taken) -> vector(values(rows, field), field, first, taken)));
     }
     memory.release();
   }
 
-  private Vector vector(ColumnScan.Rows rows, int column, int from, int size) {
-    ColumnValues values = rows.columns().get(Arrays.binarySearch(columns, column));
+  private ColumnValues values(ColumnScan.Rows rows, int column) {
+    return rows.columns().get(Arrays.binarySearch(columns, column));
+  }
+
+  private Vector vector(ColumnValues values, int column, int from, int size) {
     long[] numbers = new long[size];
     values.read(from, size, numbers, 0);
+    return vector(values, column, numbers);
+  }
+
+  private Vector vector(ColumnValues values, int column, int from, int[] rows) {
+    long[] numbers = new long[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      numbers[i] = rows[i] == Vector.NO_ROW ? Vector.NULL : values.number(from + rows[i]);
+    }
+    return vector(values, column, numbers);
+  }
+
+  private Vector vector(ColumnValues values, int column, long[] numbers) {
     Form form = form(column);
     return new Vector(numbers, form != null ? form : new Form.Dictionary(values::value));
   }

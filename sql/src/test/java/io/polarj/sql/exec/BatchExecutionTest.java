@@ -122,6 +122,26 @@ class BatchExecutionTest {
     return runs;
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"<", "<=", "=", "<>", ">=", ">"})
+  void comparisonsWithTheEndsOfBigintAgreeWithRows(String operator) throws SQLException {
+    long[] values = {Long.MIN_VALUE, Long.MIN_VALUE + 1, -1, 0, Long.MAX_VALUE - 1, Long.MAX_VALUE};
+    client.run("CREATE TABLE ends (id SERIAL, v BIGINT)");
+    client.run("INSERT INTO ends (v) VALUES (NULL)");
+    for (long value : values) {
+      client.run("INSERT INTO ends (v) VALUES (" + value + ")");
+    }
+    for (long value : values) {
+      String query = "SELECT COUNT(*), SUM(id) FROM ends WHERE v " + operator + " " + value;
+      List<String> expected = byRows(query);
+      client.run("SET polarj_batch_execution = FORCED");
+      assertThat(client.rows(query)).as(query).isEqualTo(expected);
+    }
+    assertThat(client.status("Polarj_batch_runs")).isEqualTo(values.length);
+    assertThat(client.status("Polarj_batch_fallbacks")).isZero();
+    client.run("DROP TABLE ends");
+  }
+
   @Test
   void foundRowsCountsWhatAnOffsetSkips() throws SQLException {
     String query = "SELECT CONCAT(s, id) FROM t ORDER BY k, f LIMIT 40, 3";

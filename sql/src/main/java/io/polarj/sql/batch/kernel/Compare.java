@@ -74,6 +74,13 @@ public record Compare(int outcomes, ComparisonType.Domain domain, Kernel left, K
     Operands operands = operands(batch, worker);
     long[] a = operands.left;
     long[] b = operands.right;
+    if (b.length < a.length && matchesOneRange(b[0])) {
+      long gap = includes(EQUAL) ? 0 : 1;
+      return rowsBetween(
+          includes(LESS) ? Long.MIN_VALUE : b[0] + gap,
+          includes(GREATER) ? Long.MAX_VALUE : b[0] - gap,
+          a);
+    }
     int maskOfA = Bits.rowMask(a);
     int maskOfB = Bits.rowMask(b);
     int[] rows = new int[batch.size()];
@@ -83,6 +90,30 @@ public record Compare(int outcomes, ComparisonType.Domain domain, Kernel left, K
       long y = b[row & maskOfB];
       rows[count] = row;
       count += (x == Vector.NULL || y == Vector.NULL) ? 0 : holds(x, y);
+    }
+    return count == rows.length ? rows : Arrays.copyOf(rows, count);
+  }
+
+  private boolean includes(int outcome) {
+    return (outcomes & outcome) != 0;
+  }
+
+  private boolean matchesOneRange(long constant) {
+    return outcomes != (LESS | GREATER)
+        && constant != Vector.NULL
+        && constant != Long.MIN_VALUE
+        && constant != Long.MAX_VALUE;
+  }
+
+  /** Moves the range to the lowest long, so that one comparison tests both of its ends. */
+  private static int[] rowsBetween(long first, long last, long[] numbers) {
+    long shift = Long.MIN_VALUE - first;
+    int[] rows = new int[numbers.length];
+    int count = 0;
+    for (int row = 0; row < rows.length; row++) {
+      long number = numbers[row];
+      rows[count] = row;
+      count += number == Vector.NULL ? 0 : 1 - Bits.isLess(last + shift, number + shift);
     }
     return count == rows.length ? rows : Arrays.copyOf(rows, count);
   }

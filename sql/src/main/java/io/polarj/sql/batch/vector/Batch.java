@@ -20,9 +20,18 @@ public final class Batch {
    */
   public static final int MAX_ROWS = 8192;
 
+  /** Computes a field for some rows only. A row may be {@link Vector#NO_ROW}. */
+  public interface SparseSource {
+    Vector take(int field, int[] rows);
+  }
+
+  /** A {@link SparseSource} serves up to one row in this many. */
+  private static final int SPARSE_RATIO = 4;
+
   private final int size;
   private final @Nullable Vector[] fields;
   private final IntFunction<Vector> source;
+  private final @Nullable SparseSource sparse;
 
   /** The batch whose rows these are, if any. */
   private record Selection(Batch batch, int[] rows) {}
@@ -30,7 +39,12 @@ public final class Batch {
   private @Nullable Selection selection;
 
   public Batch(int size, int width, IntFunction<Vector> source) {
+    this(size, width, source, null);
+  }
+
+  public Batch(int size, int width, IntFunction<Vector> source, @Nullable SparseSource sparse) {
     this.size = size;
+    this.sparse = sparse;
     this.fields = new Vector[width];
     this.source = source;
   }
@@ -66,9 +80,15 @@ public final class Batch {
       }
       return selection.batch.take(composed);
     }
-    Batch taken = new Batch(rows.length, width(), index -> field(index).take(rows));
+    Batch taken = new Batch(rows.length, width(), index -> take(index, rows));
     taken.selection = new Selection(this, rows);
     return taken;
+  }
+
+  private Vector take(int field, int[] rows) {
+    return sparse != null && fields[field] == null && rows.length <= size / SPARSE_RATIO
+        ? sparse.take(field, rows)
+        : field(field).take(rows);
   }
 
   /** Like {@link #take}, for rows that ascend. */
