@@ -34,7 +34,6 @@ public final class PrimaryReplication implements AutoCloseable {
   private final EventLoop loop;
   private final Announcer announcer;
   private final AtomicBoolean announcing = new AtomicBoolean();
-  private final AtomicBoolean hurrying = new AtomicBoolean();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition boundsChanged = lock.newCondition();
   private volatile ReplicationBounds bounds = ReplicationBounds.HOLD;
@@ -124,13 +123,7 @@ public final class PrimaryReplication implements AutoCloseable {
       ReplicationSettings settings) {
     PrimaryReplication replication =
         new PrimaryReplication(redo, engineBounds, loop, settings, sqlAddress);
-    engineBounds.flushBound(() -> {
-      long flushLsn = replication.bounds.flushLsn();
-      if (flushLsn < redo.durableLsn()) {
-        replication.hurry();
-      }
-      return flushLsn;
-    });
+    engineBounds.flushBound(() -> replication.bounds.flushLsn());
     redo.hold(() -> replication.bounds.retainLsn());
     engineBounds.releaseStartupRedoHold();
     engineBounds.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
@@ -148,15 +141,6 @@ public final class PrimaryReplication implements AutoCloseable {
       loop.execute(() -> {
         announcing.set(false);
         announcer.durableLsnAdvanced();
-      });
-    }
-  }
-
-  private void hurry() {
-    if (!closed && hurrying.compareAndSet(false, true)) {
-      loop.execute(() -> {
-        hurrying.set(false);
-        announcer.hurry();
       });
     }
   }
@@ -193,7 +177,6 @@ public final class PrimaryReplication implements AutoCloseable {
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private boolean awaitBounds(Predicate<ReplicationBounds> reached, long timeoutNanos)
       throws InterruptedException {
-    hurry();
     lock.lock();
     try {
       waiters++;
@@ -215,7 +198,6 @@ public final class PrimaryReplication implements AutoCloseable {
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void awaitDdlApplied(long lsn) {
-    hurry();
     lock.lock();
     try {
       waiters++;

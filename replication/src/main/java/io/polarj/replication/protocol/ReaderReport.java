@@ -13,11 +13,9 @@ import java.util.List;
  * @param oldestConnectionId the connection with the oldest snapshot, or 0
  * @param blockedLocks the DDL locks that wait for readers; every other lock that was logged below
  *     the acknowledged LSN is granted
- * @param idle whether no transaction began lately, so that announcements may be rarer. It is
- *     encoded in the message's type, which a primary reads from release 0.5 on.
  */
-public record ReaderReport(long oldestConnectionId, List<Blocked> blockedLocks, boolean idle) {
-  public static final ReaderReport NONE = new ReaderReport(0, List.of(), false);
+public record ReaderReport(long oldestConnectionId, List<Blocked> blockedLocks) {
+  public static final ReaderReport NONE = new ReaderReport(0, List.of());
 
   public ReaderReport {
     blockedLocks = List.copyOf(blockedLocks);
@@ -28,7 +26,7 @@ public record ReaderReport(long oldestConnectionId, List<Blocked> blockedLocks, 
     blockedLocks.forEach(blocked -> out.putLong(blocked.lockId()).putLong(blocked.connectionId()));
   }
 
-  static ReaderReport decode(MessageReader in, boolean idle) {
+  static ReaderReport decode(MessageReader in) {
     long oldestConnectionId = in.getLong();
     int count = in.getInt();
     if (count < 0) {
@@ -38,6 +36,6 @@ public record ReaderReport(long oldestConnectionId, List<Blocked> blockedLocks, 
     for (int i = 0; i < count; i++) {
       blocked.add(new Blocked(in.getLong(), in.getLong()));
     }
-    return new ReaderReport(oldestConnectionId, blocked, idle);
+    return new ReaderReport(oldestConnectionId, blocked);
   }
 }

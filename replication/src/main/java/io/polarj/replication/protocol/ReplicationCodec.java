@@ -30,7 +30,6 @@ public final class ReplicationCodec implements MessageCodec {
   private static final int READ_POSITION_REQUEST = TYPE_BASE + 8;
   private static final int READ_POSITION_REPLY = TYPE_BASE + 9;
   private static final int REDO_COPY = TYPE_BASE + 10;
-  private static final int IDLE_ACK = TYPE_BASE + 11;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -79,7 +78,7 @@ public final class ReplicationCodec implements MessageCodec {
         out.putLong(m.announceSequence()).putLong(m.appliedLsn());
         out.putLong(m.oldestSnapshotLsn()).putLong(m.neededLsn()).putLong(m.sentNanos());
         m.readers().encode(out);
-        yield m.readers().idle() ? IDLE_ACK : ACK;
+        yield ACK;
       }
       case ReadPositionRequest m -> {
         out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence());
@@ -110,7 +109,7 @@ public final class ReplicationCodec implements MessageCodec {
           new Announce(
               in.getLong(), in.getLong(), in.getLong(), lsn(in), lsn(in), lsn(in), in.getLong());
       case REDO_COPY -> new RedoCopy(in.getLong(), in.getLong(), lsn(in), in.getBytes());
-      case ACK, IDLE_ACK ->
+      case ACK ->
           new Ack(
               in.getLong(),
               in.getLong(),
@@ -120,7 +119,7 @@ public final class ReplicationCodec implements MessageCodec {
               lsn(in),
               lsn(in),
               in.getLong(),
-              ReaderReport.decode(in, typeId == IDLE_ACK));
+              ReaderReport.decode(in));
       case READ_POSITION_REQUEST ->
           new ReadPositionRequest(in.getLong(), in.getLong(), in.getLong());
       case READ_POSITION_REPLY ->

@@ -8,7 +8,6 @@ import io.polarj.engine.instance.ReplicaEngine;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.redo.RecentRedo;
 import io.polarj.engine.storage.DatabaseStorage;
-import io.polarj.platform.FormatLevel;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.linux.TimeSlice;
@@ -187,14 +186,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
     return now == null
         ? ReaderReport.NONE
         : new ReaderReport(
-            now.engine().readerAt(oldestSnapshotLsn),
-            now.engine().blockedDdlLocks(),
-            isIdle(now.engine()));
-  }
-
-  /** A standby does not tell its announcer when it waits for a replica. */
-  private boolean isIdle(ReplicaEngine engine) {
-    return gate.idle() && engine.formatLevel().atLeast(FormatLevel.V0_5) && !engine.onStandby();
+            now.engine().readerAt(oldestSnapshotLsn), now.engine().blockedDdlLocks());
   }
 
   @Override

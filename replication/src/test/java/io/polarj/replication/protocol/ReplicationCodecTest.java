@@ -21,8 +21,7 @@ class ReplicationCodecTest {
           new ReplicationMessage.RedoCopy(1, 2, 3, new byte[] {4, 5}),
           new ReplicationMessage.Announce(1, 2, 3, 4, 5, 6, -7),
           new ReplicationMessage.Ack(
-              1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(9, List.of(new Blocked(10, 11)), false)),
-          new ReplicationMessage.Ack(1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(0, List.of(), true)),
+              1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(9, List.of(new Blocked(10, 11)))),
           new ReplicationMessage.ReadPositionRequest(1, 2, 3),
           new ReplicationMessage.ReadPositionReply(1, 2, 3, 4),
           new ReplicationMessage.NotAttached(1, 2),

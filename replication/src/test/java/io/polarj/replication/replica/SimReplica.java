@@ -31,7 +31,6 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
   long applied;
   boolean begun;
   boolean stuck;
-  boolean reportsIdle;
   long slowNanos = 3_000_000;
   long target;
   long release;
@@ -116,10 +115,7 @@ final class SimReplica implements ReplicaPosition, LinkEvents {
   @Override
   public ReaderReport readers(long oldestSnapshotLsn) {
     boolean blocked = oldestSnapshotLsn < volume.ddlLock && volume.ddlLock <= applied;
-    return new ReaderReport(
-        0,
-        blocked ? List.of(new Blocked(volume.ddlLock, 1)) : List.of(),
-        reportsIdle && gate.idle());
+    return new ReaderReport(0, blocked ? List.of(new Blocked(volume.ddlLock, 1)) : List.of());
   }
 
   @Override
