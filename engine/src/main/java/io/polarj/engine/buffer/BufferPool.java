@@ -11,6 +11,7 @@ import io.polarj.engine.page.PageSectors;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.Invariant;
+import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.memory.IoArena;
 import io.polarj.platform.memory.LazyMemory;
 import java.lang.foreign.MemorySegment;
@@ -265,6 +266,7 @@ public final class BufferPool implements AutoCloseable {
         frame = fixCached(table.findLocked(pageId), pageId);
       }
       if (frame == null) {
+        Invariant.check(!ThreadLoop.inAnyLoop(), "BufferPool", "an event loop must load no page");
         frame = loadPage(pageId, read);
       }
       if (frame != null) {

@@ -35,6 +35,12 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
   private static final long FAILURE_PAUSE_NANOS = 10_000_000;
   private static final long MAX_SLEEP_NANOS = 1_000_000_000L;
 
+  private static final class LoopThread extends Thread {
+    LoopThread(Runnable body, String name) {
+      super(body, name);
+    }
+  }
+
   private final ManyToOneConcurrentLinkedQueue<Runnable> inbox =
       new ManyToOneConcurrentLinkedQueue<>();
   private final TimerHeap timers = new TimerHeap();
@@ -53,7 +59,7 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
   private ThreadLoop(String name, IdleMode idleMode, Clock clock) {
     this.idleMode = idleMode;
     this.clock = clock;
-    this.thread = new Thread(this::run, name);
+    this.thread = new LoopThread(this::run, name);
     this.thread.setDaemon(true);
     this.noYieldUntilNanos = clock.nanoTime();
     this.poller = new ParkPoller(thread);
@@ -72,6 +78,11 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
     ThreadLoop loop = new ThreadLoop(name, idleMode, clock);
     loop.thread.start();
     return loop;
+  }
+
+  /** Whether the caller runs on any loop, and so must not wait for I/O that a loop performs. */
+  public static boolean inAnyLoop() {
+    return Thread.currentThread() instanceof LoopThread;
   }
 
   public String name() {
