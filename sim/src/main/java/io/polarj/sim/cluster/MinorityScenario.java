@@ -39,6 +39,7 @@ import java.util.function.BooleanSupplier;
  *   <li>Every write succeeds within one second. If the impaired node stops while it leads, the
  *       second starts after the time allowed for an election.
  *   <li>A node whose pauses are too short for an election stops leading.
+ *   <li>If only the client cannot reach a leader, writes resume through a follower.
  *   <li>Once healed, the node catches up although the writers continue.
  *   <li>In the end, every replica holds exactly what was written.
  * </ul>
@@ -49,6 +50,12 @@ public final class MinorityScenario {
   private static final long MILLI = 1_000_000L;
   private static final long MAX_WRITE_NANOS = 1_000 * MILLI;
   private static final long ELECTION_NANOS = 1_500 * MILLI;
+  private static final long RELAY_DETECTION_NANOS = 3_000 * MILLI;
+
+  /** Outlasts a relay's period, after which the client tries the leader again. */
+  private static final long UNREACHABLE_NANOS = 15_000 * MILLI;
+
+  private static final Address CLIENT = new Address("client", 1);
   private static final long TIMEOUT_NANOS = 60_000 * MILLI;
   private static final int NODES = 3;
   private static final int CHUNKS = 2;
@@ -67,7 +74,8 @@ public final class MinorityScenario {
     MINORITY_HUNG_DISK,
     MINORITY_FULL_DISK,
     MINORITY_NEW_DISK,
-    MINORITY_STUTTERS
+    MINORITY_STUTTERS,
+    MINORITY_UNREACHABLE
   }
 
   /**
@@ -169,7 +177,7 @@ public final class MinorityScenario {
   }
 
   private void mount() {
-    SimNetwork network = fabric.network(loop, new Address("client", 1));
+    SimNetwork network = fabric.network(loop, CLIENT);
     PolarCtrlClient ctrl = new PolarCtrlClient(loop, network, CtrlHost.ADDRESS, 1L << 50);
     pass(1_000 * MILLI);
     Completions.whenDone(
@@ -214,6 +222,7 @@ public final class MinorityScenario {
         }
       }
       case MINORITY_STUTTERS -> stutter(untilNanos);
+      case MINORITY_UNREACHABLE -> cutClientFromLeader();
       case MINORITY_SLOW_DISK, MINORITY_HUNG_DISK -> {
         boolean hung = impairment == Impairment.MINORITY_HUNG_DISK;
         host.disk().latency(hung ? nanos : (10 * MILLI) << random.nextInt(6));
@@ -229,6 +238,18 @@ public final class MinorityScenario {
         victim.replaceDisk();
       }
     }
+  }
+
+  private void cutClientFromLeader() {
+    ServerNode leader = nodes.stream().filter(ServerNode::leads).findFirst().orElse(victim);
+    if (random.chance(0.5)) {
+      fabric.block(CLIENT, ServerNode.address(leader.id()));
+    } else {
+      fabric.block(ServerNode.address(leader.id()), CLIENT);
+    }
+    electedByNanos = scheduler.nowNanos() + RELAY_DETECTION_NANOS;
+    pass(UNREACHABLE_NANOS);
+    fabric.unblockAll();
   }
 
   private void stutter(long untilNanos) {

@@ -47,6 +47,7 @@ final class ClientCalls {
   private final Repairs repairs;
   private final BlockQuota quota;
   private final LeadershipTransfers transfers;
+  private final LeaderRelay relay;
 
   ClientCalls(
       ChunkServerConfig config,
@@ -64,14 +65,17 @@ final class ClientCalls {
     this.repairs = repairs;
     this.transfers = transfers;
     this.quota = new BlockQuota(config, disk, peers);
+    this.relay = new LeaderRelay(config.node(), loop.clock(), peers, (long) disk.session() << 32);
   }
 
-  /** Returns false if the message is not a client request. */
+  /** Returns false if the message is neither a client request nor the reply to a forwarded one. */
   boolean handle(Link from, StorageMessage message) {
     switch (message) {
       case WriteRequest request -> write(from, request, true);
       case ReadRequest request -> read(from, request);
       case DiscardRequest request -> discard(from, request, true);
+      case WriteReply reply -> relay.onReply(reply);
+      case ReadReply reply -> relay.onReply(reply);
       default -> {
         return false;
       }
@@ -120,7 +124,7 @@ final class ClientCalls {
     } else if (request.patch() && group.leads() && !hasOmittedSectors(group, request)) {
       loop.reached(ServerProbe.PATCH_REFUSED);
       refuse(from, request, Status.CONFLICT, "the omitted sectors differ; send the whole write");
-    } else {
+    } else if (group.leads() || !relay.forwardWrite(from, request, leader(group))) {
       propose(from, request, group);
     }
   }
@@ -223,7 +227,7 @@ final class ClientCalls {
           request,
           Status.NO_SPACE,
           "discarding blocks shared with the parent needs free blocks");
-    } else {
+    } else if (group.leads() || !relay.forwardWrite(from, request, leader(group))) {
       group
           .replica()
           .discard(
@@ -282,7 +286,7 @@ final class ClientCalls {
         || request.length() > StorageLimits.MAX_READ_BYTES) {
       refuse(
           from, request, Status.INVALID, 0, "range " + request.offset() + " + " + request.length());
-    } else {
+    } else if (group.leads() || !relay.forwardRead(from, request, leader(group))) {
       read(from, request, group, loop.clock().nanoTime());
     }
   }
@@ -371,6 +375,10 @@ final class ClientCalls {
 
   static int hint(Outcome outcome, ReplicaStatus status) {
     return outcome == Outcome.NOT_LEADER || outcome == Outcome.UNKNOWN ? status.leaderHint() : 0;
+  }
+
+  private static int leader(Group group) {
+    return group.replica().status().leaderHint();
   }
 
   private static String failureText(Group group) {
