@@ -37,6 +37,12 @@ final class Election {
   TopologyView view(long echoNanos, long version) {
     Map<String, MemberState> states = new TreeMap<>();
     detector.live().forEach(beat -> states.put(beat.member().name(), beat.state()));
+    // If only its link to PolarCtrl has failed, the primary stays in office and must get clients.
+    if (detector.replicasHearPrimaryOf(topology.appointment().term())) {
+      topology
+          .primary()
+          .ifPresent(member -> states.putIfAbsent(member.name(), MemberState.PRIMARY));
+    }
     return new TopologyView(
         echoNanos, version, topology, volumeEpoch(), stoppedEpoch, !successor.isEmpty(), states);
   }

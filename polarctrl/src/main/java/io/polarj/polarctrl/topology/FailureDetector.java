@@ -24,6 +24,7 @@ final class FailureDetector {
     MemberHeartbeat beat;
     long heardTick;
     long beatsWithoutPrimary;
+    long primaryReportedTick = -LIVE_TICKS;
     boolean exited;
   }
 
@@ -41,6 +42,11 @@ final class FailureDetector {
     Entry entry = entries.computeIfAbsent(beat.member().name(), _ -> new Entry());
     if (entry.beat != null && outdated(beat, entry)) {
       return false;
+    }
+    if (entry.beat != null && entry.beat.term() != beat.term()) {
+      entry.primaryReportedTick = -LIVE_TICKS; // Its reports were about an earlier primary.
+    } else if (beat.heardPrimary()) {
+      entry.primaryReportedTick = tick;
     }
     entry.beat = beat;
     entry.heardTick = tick;
@@ -83,6 +89,13 @@ final class FailureDetector {
         Math.min(
             tick - primaryHeardTick, entries.get(candidate.member().name()).beatsWithoutPrimary);
     return timeout > 0 && (silence >= timeout || stalledBeats >= STALL_FACTOR * timeout);
+  }
+
+  /** Whether a serving replica has lately heard from the primary of this term. */
+  boolean replicasHearPrimaryOf(long term) {
+    return entries.values().stream()
+        .filter(entry -> isLive(entry) && tick - entry.primaryReportedTick < LIVE_TICKS)
+        .anyMatch(entry -> entry.beat.state() == MemberState.REPLICA && entry.beat.term() == term);
   }
 
   /** The newest heartbeat of every live node, by name. */
