@@ -8,10 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A PostgreSQL server for PolarCtrl's state. It ends with {@link #stop} or with its {@link
- * Sandbox}.
- */
+/** A PostgreSQL server for PolarCtrl's state. It ends with {@link #stop} or with its sandbox. */
 final class PostgresServer {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   private static final String NOBODY = "65534";

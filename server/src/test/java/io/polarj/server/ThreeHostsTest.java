@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The bundles of {@code polarj init}, started in this process on three loopback addresses. */
 @Tag("exclusive")
+@Tag("nightly")
 final class ThreeHostsTest {
   private static final List<Integer> ALL = List.of(1, 2, 3);
 
@@ -96,12 +97,12 @@ final class ThreeHostsTest {
   }
 
   private void aLostHostIsReplacedUnderItsName() throws Exception {
-    TestSite.await("the cluster is healthy", () -> tool(1, "host", "wait").code() == 0);
+    LongWait.until("the cluster is healthy", () -> tool(1, "host", "wait").code() == 0);
     running.remove(2).close();
     Directories.delete(data(2));
     Files.move(root.resolve("bundle"), data(2));
     start(List.of(2), /* replace= */ true);
-    TestSite.await("the new host has its copies", () -> tool(2, "host", "wait").code() == 0);
+    LongWait.until("the new host has its copies", () -> tool(2, "host", "wait").code() == 0);
     running.remove(1).close();
     verify(2);
   }
@@ -141,12 +142,12 @@ final class ThreeHostsTest {
     running.remove(3).close();
     Files.move(away, directory);
     start(List.of(3));
-    TestSite.await("the cluster is healthy", () -> tool(3, "host", "wait").code() == 0);
+    LongWait.until("the cluster is healthy", () -> tool(3, "host", "wait").code() == 0);
   }
 
   /** In any other order, the writers would wait for timeouts and elections. */
   private void storageLeavesAfterThePromotionAndHandsOverItsChunks(int primary) {
-    TestSite.await("the cluster is healthy", () -> tool(primary, "host", "wait").code() == 0);
+    LongWait.until("the cluster is healthy", () -> tool(primary, "host", "wait").code() == 0);
     makePrimary(primary);
     try (RecordedLog log =
         new RecordedLog(
@@ -167,7 +168,7 @@ final class ThreeHostsTest {
       sql.run("CREATE DATABASE logged");
     }
     for (int host : ALL) {
-      TestSite.await(
+      LongWait.until(
           "h" + host + " has the history",
           () ->
               recorded(host, "events").contains("from node-3 to")
@@ -185,7 +186,7 @@ final class ThreeHostsTest {
   }
 
   private void awaitScheduledBackup() {
-    TestSite.await(
+    LongWait.until(
         "the primary reports a backup",
         () -> tool(1, "status").out().matches("(?s).*backup age seconds \\d.*"));
   }
@@ -232,16 +233,16 @@ final class ThreeHostsTest {
     running.remove(2).close();
     Files.move(saved, disk(2));
     start(List.of(2));
-    TestSite.await("the disk of h3 is replaced", () -> Files.exists(disk(3)));
+    LongWait.until("the disk of h3 is replaced", () -> Files.exists(disk(3)));
     verify(3);
   }
 
   private void makePrimary(int host) {
-    TestSite.await(
+    LongWait.until(
         "h" + host + " is the primary",
         () ->
             tool(host, "switchover", "--to", "node-" + host).err().contains("already the primary"));
-    TestSite.await("a node takes writes", () -> tool(host, "status").code() == 0);
+    LongWait.until("a node takes writes", () -> tool(host, "status").code() == 0);
   }
 
   private void start(List<Integer> hosts) throws Exception {
@@ -253,7 +254,7 @@ final class ThreeHostsTest {
     CompletionService<Cluster> started = new ExecutorCompletionService<>(starts);
     hosts.forEach(host -> started.submit(() -> launch(host, replace)));
     for (int i = 0; i < hosts.size(); i++) {
-      Future<Cluster> next = started.poll(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
+      Future<Cluster> next = started.poll(LongWait.LIMIT.toSeconds(), TimeUnit.SECONDS);
       assertThat(next)
           .as("the start of hosts %s; running: %s", hosts, running.keySet())
           .isNotNull();

@@ -40,20 +40,17 @@ final class TransferLoad {
   private final ConcurrentLinkedQueue<Commit> commits = new ConcurrentLinkedQueue<>();
   private volatile boolean stopped;
 
-  /** Creates the tables, and starts one writer on each host. */
-  TransferLoad(TestSite site) throws SQLException {
-    this(site.hosts.stream().map(host -> site.url(host, TestSite.PORT)).toList(), site::isStarting);
-  }
-
-  /** Starts one writer on each of the URLs. */
+  /** Creates the tables, and starts one writer on each of the URLs. */
   TransferLoad(List<String> hosts) throws SQLException {
     this(hosts, () -> false);
   }
 
-  private TransferLoad(List<String> hosts, BooleanSupplier throttled) throws SQLException {
+  TransferLoad(List<String> hosts, BooleanSupplier throttled) throws SQLException {
     this.throttled = throttled;
     urls = hosts.stream().map(url -> url + TIMEOUTS).toList();
-    try (SqlSession sql = SqlSession.open(hosts.getFirst())) {
+    // A new node loads its SQL classes at the first login, which a busy machine makes very slow.
+    try (SqlSession sql =
+        SqlSession.open(hosts.getFirst() + "&connectTimeout=" + LongWait.LIMIT.toMillis())) {
       sql.run(
           "CREATE DATABASE bank",
           "CREATE TABLE bank.account (id INT PRIMARY KEY, balance BIGINT NOT NULL)",
@@ -97,7 +94,7 @@ final class TransferLoad {
 
   /** Waits for a transaction that began after the instant, and returns the time to its commit. */
   Duration awaitCommitAfter(long nanos) {
-    TestSite.await(
+    LongWait.until(
         "a commit", () -> commits.stream().anyMatch(commit -> commit.beganNanos() - nanos > 0));
     return Duration.ofNanos(
         commits.stream()
@@ -110,7 +107,7 @@ final class TransferLoad {
   /** Also shows that no abandoned transaction holds a lock on an account. */
   void awaitEveryWriter() {
     long now = System.nanoTime();
-    TestSite.await(
+    LongWait.until(
         "every writer commits",
         () ->
             commits.stream()

@@ -79,7 +79,7 @@ final class ZonesTest {
     load.awaitEveryWriter();
 
     running.remove(4).close();
-    TestSite.await("PolarCtrl sees the loss", () -> ctl("chunks").out().contains("UNAVAILABLE"));
+    LongWait.until("PolarCtrl sees the loss", () -> ctl("chunks").out().contains("UNAVAILABLE"));
     assertThat(ctl("merge-survivors").done().out()).contains("every chunk has a leader");
     load.awaitEveryWriter();
     load.stop();
@@ -88,7 +88,7 @@ final class ZonesTest {
     }
 
     start(4, 5, 6);
-    TestSite.await(
+    LongWait.until(
         "the copies are rebuilt",
         () -> Tool.run(new String[] {"host", "wait"}, "--data", data(1).toString()).code() == 0);
   }
@@ -161,7 +161,7 @@ final class ZonesTest {
       started.add(starts.submit(() -> running.put(host, start.run(_ -> {}))));
     }
     for (Future<?> start : started) {
-      start.get(TestSite.LIMIT.toSeconds(), TimeUnit.SECONDS);
+      start.get(LongWait.LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 

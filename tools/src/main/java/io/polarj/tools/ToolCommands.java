@@ -4,6 +4,7 @@ import io.polarj.bench.BenchCommand;
 import io.polarj.server.CommandProvider;
 import io.polarj.tools.history.BinlogChainCommand;
 import io.polarj.tools.history.HistoryCommand;
+import io.polarj.tools.history.HostsCommand;
 import io.polarj.tools.scale.ScaleCommand;
 import io.polarj.tools.soak.SoakCommand;
 import io.polarj.tools.trial.FailoverCommand;
@@ -28,6 +29,7 @@ public final class ToolCommands implements CommandProvider {
             .addSubcommand(new FailoverCommand())
             .addSubcommand(new HistoryCommand())
             .addSubcommand(new HopCommand())
+            .addSubcommand(new HostsCommand())
             .addSubcommand(new RecoveryCommand())
             .addSubcommand(new RestartCommand())
             .addSubcommand(

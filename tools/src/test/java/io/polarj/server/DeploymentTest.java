@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.platform.disk.Directories;
 import io.polarj.server.config.Settings;
+import io.polarj.tools.site.Sandbox;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @NullMarked
 final class DeploymentTest {
-  private static final String SETTINGS = Tool.SMALL + TestSite.SHARED_MACHINE;
+  private static final String SETTINGS = Tool.SMALL + Site.SHARED_MACHINE;
   private static final int PRIMARY_PORT = 3306;
   private static final int PROXY_PORT = 3405;
 
@@ -62,7 +65,7 @@ final class DeploymentTest {
     public void run(Path root) throws Exception {
       Names names = new Names(root);
       TestSite site = new TestSite(root);
-      try (var _ = new DatagramSocket(new InetSocketAddress(TestSite.OUTSIDE, 53))) {
+      try (var _ = new DatagramSocket(new InetSocketAddress(Site.OUTSIDE, 53))) {
         deploy(site, names, new TestImage(root));
       } catch (Exception | AssertionError e) {
         site.printLogs();
@@ -78,13 +81,14 @@ final class DeploymentTest {
     }
   }
 
-  private static String url(TestHost machine, int port, String password) {
-    return "jdbc:mariadb://%s:%d/?user=root&password=%s".formatted(machine.address, port, password);
+  private static String url(SiteHost machine, int port, String password) {
+    return "jdbc:mariadb://%s:%d/?user=root&password=%s"
+        .formatted(machine.address(), port, password);
   }
 
   /** The sandbox's name service. */
   static final class Names {
-    private final Map<TestHost, String> published = new HashMap<>();
+    private final Map<SiteHost, String> published = new HashMap<>();
     private final Path hosts;
 
     Names(Path root) throws IOException, InterruptedException {
@@ -93,24 +97,24 @@ final class DeploymentTest {
       Path resolver =
           Files.writeString(
               root.resolve("resolv.conf"),
-              "nameserver " + TestSite.OUTSIDE + "\nsearch .\noptions timeout:3 attempts:1\n");
+              "nameserver " + Site.OUTSIDE + "\nsearch .\noptions timeout:3 attempts:1\n");
       Program.run("mount", "--bind", hosts.toString(), "/etc/hosts");
       Program.run("mount", "--bind", resolver.toString(), "/etc/resolv.conf");
     }
 
-    void publish(TestHost machine, String names) throws IOException {
+    void publish(SiteHost machine, String names) throws IOException {
       published.put(machine, names);
       write();
     }
 
-    void withdraw(TestHost machine) throws IOException {
+    void withdraw(SiteHost machine) throws IOException {
       published.remove(machine);
       write();
     }
 
     private void write() throws IOException {
       List<String> lines = new ArrayList<>(List.of("127.0.0.1 localhost"));
-      published.forEach((machine, names) -> lines.add(machine.address + " " + names));
+      published.forEach((machine, names) -> lines.add(machine.address() + " " + names));
       Files.write(hosts, lines);
     }
   }
@@ -128,7 +132,7 @@ final class DeploymentTest {
       this.names = names;
       this.image = image;
       chart = read("chart.yaml");
-      Path secrets = site.root.resolve("secrets");
+      Path secrets = site.root().resolve("secrets");
       chart.project(secrets);
       int mode =
           chart.statefulSet().requiredAt("/template/spec/volumes/0/projected/defaultMode").asInt();
@@ -155,7 +159,7 @@ final class DeploymentTest {
     }
 
     private RenderedChart read(String file) throws IOException {
-      return RenderedChart.parse(Files.readString(site.root.resolve(file)));
+      return RenderedChart.parse(Files.readString(site.root().resolve(file)));
     }
 
     void run() throws Exception {
@@ -163,7 +167,7 @@ final class DeploymentTest {
       first.machine().awaitOutput("its name does not resolve");
       TestContainer second = start("db-1", site.addHost());
       TestContainer third = start("db-2", site.addHost());
-      for (TestHost machine : site.hosts) {
+      for (SiteHost machine : site.hosts()) {
         machine.awaitReady();
       }
       TransferLoad load = new TransferLoad(List.of(url(second.machine(), PRIMARY_PORT, password)));
@@ -181,7 +185,7 @@ final class DeploymentTest {
 
       // The founder loses its volume, and returns with the address that db-2 had.
       remove(first);
-      Directories.delete(site.root.resolve("db-0"));
+      Directories.delete(site.root().resolve("db-0"));
       TestContainer replaced = start("db-0", third.machine());
       awaitProbes(replaced);
       load.awaitEveryWriter();
@@ -202,29 +206,29 @@ final class DeploymentTest {
       remove(replaced);
     }
 
-    private TestContainer start(String name, TestHost machine) throws Exception {
+    private TestContainer start(String name, SiteHost machine) throws Exception {
       publish(name, machine);
       return start(name, machine, chart.container());
     }
 
-    private void publish(String name, TestHost machine) throws IOException {
+    private void publish(String name, SiteHost machine) throws IOException {
       String service = chart.statefulSet().path("serviceName").asText();
       names.publish(machine, "%s.%s.shop.svc.cluster.local %s".formatted(name, service, name));
     }
 
-    private TestContainer start(String name, TestHost machine, JsonNode spec) throws Exception {
+    private TestContainer start(String name, SiteHost machine, JsonNode spec) throws Exception {
       TestContainer pod =
           new TestContainer(
               image,
               machine,
               name,
               Map.of(
-                  spec.requiredAt("/volumeMounts/0/mountPath").asText(), site.root.resolve(name),
+                  spec.requiredAt("/volumeMounts/0/mountPath").asText(), site.root().resolve(name),
                   spec.requiredAt("/volumeMounts/1/mountPath").asText(),
-                      site.root.resolve("secrets")),
+                      site.root().resolve("secrets")),
               Map.of(spec.requiredAt("/env/0/name").asText(), name));
-      if (Files.notExists(site.root.resolve(name))) {
-        applyFsGroup(Files.createDirectory(site.root.resolve(name)), "g+rwxs");
+      if (Files.notExists(site.root().resolve(name))) {
+        applyFsGroup(Files.createDirectory(site.root().resolve(name)), "g+rwxs");
       }
       machine.start(pod.command(spec.required("args")));
       return pod;
@@ -239,7 +243,7 @@ final class DeploymentTest {
       pod.machine().awaitReady();
       JsonNode spec = chart.container();
       for (String probe : List.of("startupProbe", "readinessProbe")) {
-        TestSite.await(probe, () -> pod.passes(spec.path(probe).requiredAt("/exec/command")));
+        LongWait.until(probe, () -> pod.passes(spec.path(probe).requiredAt("/exec/command")));
       }
       JsonNode liveness =
           spec.path("ports")
@@ -247,14 +251,14 @@ final class DeploymentTest {
               .filter(port -> port.path("name").equals(spec.at("/livenessProbe/tcpSocket/port")))
               .findFirst()
               .orElseThrow();
-      new Socket(pod.machine().address, liveness.path("containerPort").asInt()).close();
-      site.log(pod.hostName() + " passes its probes at " + pod.machine().address);
+      new Socket(pod.machine().address(), liveness.path("containerPort").asInt()).close();
+      site.log(pod.hostName() + " passes its probes at " + pod.machine().address());
     }
   }
 
   private static void awaitWrite(String url) {
     Awaitility.await()
-        .atMost(TestSite.LIMIT)
+        .atMost(LongWait.LIMIT)
         .ignoreExceptions()
         .untilAsserted(() -> {
           try (SqlSession sql = SqlSession.open(url + "&socketTimeout=30000")) {
@@ -268,13 +272,15 @@ final class DeploymentTest {
     @Override
     void deploy(TestSite site, Names names, TestImage image) throws Exception {
       JsonNode services =
-          new ObjectMapper().readTree(site.root.resolve("compose.json").toFile()).path("services");
-      List<TestHost> machines = List.of(site.addHost(), site.addHost(), site.addHost());
+          new ObjectMapper()
+              .readTree(site.root().resolve("compose.json").toFile())
+              .path("services");
+      List<SiteHost> machines = List.of(site.addHost(), site.addHost(), site.addHost());
       TestContainer init = create(site, image, machines.getFirst(), services.required("init"));
       List<TestContainer> hosts = new ArrayList<>();
-      for (TestHost machine : machines) {
-        hosts.add(create(site, image, machine, services.required("db" + machine.id)));
-        names.publish(machine, "db" + machine.id);
+      for (SiteHost machine : machines) {
+        hosts.add(create(site, image, machine, services.required("db" + machine.id())));
+        names.publish(machine, "db" + machine.id());
       }
       for (int run = 0; run < 2; run++) {
         Program.run(init.command(services.requiredAt("/init/command")));
@@ -287,20 +293,20 @@ final class DeploymentTest {
         host.machine().awaitReady();
         List<JsonNode> check =
             service.requiredAt("/healthcheck/test").valueStream().skip(1).toList();
-        TestSite.await("the health check", () -> host.passes(check));
+        LongWait.until("the health check", () -> host.passes(check));
         String password =
-            Settings.read(site.root.resolve("db1/data")).users().getOrDefault("root", "");
+            Settings.read(site.root().resolve("db1/data")).users().getOrDefault("root", "");
         awaitWrite(url(host.machine(), service.requiredAt("/ports/0/target").asInt(), password));
       }
       site.log("the services of the Compose file take writes");
     }
 
     private static TestContainer create(
-        TestSite site, TestImage image, TestHost machine, JsonNode service)
+        TestSite site, TestImage image, SiteHost machine, JsonNode service)
         throws IOException, InterruptedException {
       Map<String, Path> mounts = new HashMap<>();
       for (JsonNode volume : service.required("volumes")) {
-        Path source = site.root.resolve(volume.path("source").asText());
+        Path source = site.root().resolve(volume.path("source").asText());
         String target = volume.path("target").asText();
         image.attach(source, target, volume.at("/volume/nocopy").asBoolean());
         mounts.put(target, source);

@@ -7,6 +7,9 @@ import io.polarj.platform.disk.Directories;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.security.ClusterSecurity;
+import io.polarj.tools.site.Sandbox;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -33,13 +36,11 @@ final class HostLossTest implements Sandbox.Scenario {
   private static final String CHECKSUM =
       "SELECT CONCAT(COUNT(*), ' ', SUM(CRC32(CONCAT(id, '/', account)))) FROM bank.ledger";
 
-  private static final int PROXY_PORT = TestSite.PORT + 99;
-
   private TestSite site;
   private TransferLoad load;
 
   private interface Fault {
-    void inject(TestHost victim, String description) throws Exception;
+    void inject(SiteHost victim, String description) throws Exception;
   }
 
   @Test
@@ -56,12 +57,12 @@ final class HostLossTest implements Sandbox.Scenario {
       }
       site.init("backup.archive = " + root.resolve("backups"));
       site.editTopology("\\[host h2]", "$0\nbind = 0.0.0.0");
-      site.install(site.hosts);
-      site.start(site.hosts);
+      site.install(site.hosts());
+      site.start(site.hosts());
       site.log("the cluster is up");
-      load = new TransferLoad(site);
-      strangersAreRefused(site.hosts.getFirst());
-      site.hosts.getLast().tool("backup", "create").done();
+      load = site.startLoad();
+      strangersAreRefused(site.hosts().getFirst());
+      site.tool(site.hosts().getLast(), "backup", "create").done();
       onEachHost(this::lose);
       onEachHost(this::partition);
       load.stop();
@@ -73,17 +74,17 @@ final class HostLossTest implements Sandbox.Scenario {
   }
 
   private void onEachHost(Fault fault) throws Exception {
-    List<TestHost> remaining = new ArrayList<>(site.hosts);
+    List<SiteHost> remaining = new ArrayList<>(site.hosts());
     while (!remaining.isEmpty()) {
-      TestHost active = site.activePolarCtrl(remaining.getFirst());
-      TestHost victim = remaining.contains(active) ? active : remaining.getFirst();
+      SiteHost active = site.activePolarCtrl(remaining.getFirst());
+      SiteHost victim = remaining.contains(active) ? active : remaining.getFirst();
       remaining.remove(victim);
       site.makePrimary(victim);
       load.awaitEveryWriter();
       String description =
-          victim.name + (victim == active ? " (primary, active PolarCtrl)" : " (primary)");
-      TestHost proxyHost = site.others(victim).getFirst();
-      try (SqlSession idle = SqlSession.open(site.url(proxyHost, PROXY_PORT))) {
+          victim.name() + (victim == active ? " (primary, active PolarCtrl)" : " (primary)");
+      SiteHost proxyHost = site.others(victim).getFirst();
+      try (SqlSession idle = SqlSession.open(site.url(proxyHost, Site.PROXY_PORT))) {
         idle.run("SET @kept = 7");
         fault.inject(victim, description);
         assertThat(idle.run("UPDATE bank.account SET balance = balance", "SELECT @kept"))
@@ -94,7 +95,7 @@ final class HostLossTest implements Sandbox.Scenario {
     }
   }
 
-  private void lose(TestHost victim, String description) throws Exception {
+  private void lose(SiteHost victim, String description) throws Exception {
     long faultNanos = System.nanoTime();
     victim.lose();
     awaitRecovery(victim, "lost " + description, faultNanos);
@@ -102,12 +103,12 @@ final class HostLossTest implements Sandbox.Scenario {
   }
 
   /** Clients still reach the victim, so nothing else stops it. */
-  private void partition(TestHost victim, String description) throws Exception {
-    try (SqlSession deposed = SqlSession.open(site.url(victim, TestSite.PORT))) {
+  private void partition(SiteHost victim, String description) throws Exception {
+    try (SqlSession deposed = SqlSession.open(site.url(victim, Site.PORT))) {
       long faultNanos = System.nanoTime();
-      for (TestHost other : site.others(victim)) {
-        victim.block(other.address);
-        other.block(victim.address);
+      for (SiteHost other : site.others(victim)) {
+        victim.dropFrom(other, 100);
+        other.dropFrom(victim, 100);
       }
       awaitRecovery(victim, "partitioned " + description, faultNanos);
       deposed.connection().setNetworkTimeout(Runnable::run, 500);
@@ -115,21 +116,21 @@ final class HostLossTest implements Sandbox.Scenario {
           .as("a read on the deposed primary")
           .hasCauseInstanceOf(SQLException.class);
     }
-    for (TestHost host : site.hosts) {
-      host.unblock();
+    for (SiteHost host : site.hosts()) {
+      host.receiveAll();
     }
     site.awaitHealthy(victim);
   }
 
-  private void awaitRecovery(TestHost victim, String fault, long faultNanos) throws Exception {
+  private void awaitRecovery(SiteHost victim, String fault, long faultNanos) throws Exception {
     long injectedNanos = System.nanoTime();
     Duration outage = load.awaitCommitAfter(injectedNanos).plusNanos(injectedNanos - faultNanos);
     load.awaitEveryWriter();
     int commits = 0;
-    for (TestHost survivor : site.others(victim)) {
+    for (SiteHost survivor : site.others(victim)) {
       try (SqlSession sql = site.sql(survivor)) {
         assertThat(sql.run("SELECT @@read_only")).isEqualTo("0");
-        assertThat(sql.run("SELECT USER()")).isEqualTo("root@" + TestSite.OUTSIDE);
+        assertThat(sql.run("SELECT USER()")).isEqualTo("root@" + Site.OUTSIDE);
         commits = load.verify(sql);
       }
     }
@@ -138,8 +139,8 @@ final class HostLossTest implements Sandbox.Scenario {
             .formatted(fault, outage.toMillis(), commits));
   }
 
-  private void strangersAreRefused(TestHost host) throws IOException {
-    ClusterIdentity cluster = ClusterIdentity.read(host.data);
+  private void strangersAreRefused(SiteHost host) throws IOException {
+    ClusterIdentity cluster = ClusterIdentity.read(host.data());
     SSLContext anonymous =
         MutualTls.context(null, ClusterSecurity.tls(site.settings()).orElseThrow().trust());
     for (int port :
@@ -148,24 +149,23 @@ final class HostLossTest implements Sandbox.Scenario {
             cluster.chunkServer(cluster.localChunkServers().getFirst()).port(),
             cluster.announcer().port(),
             cluster.relayPort())) {
-      try (Socket socket = anonymous.getSocketFactory().createSocket(host.address, port)) {
+      try (Socket socket = anonymous.getSocketFactory().createSocket(host.address(), port)) {
         assertThatThrownBy(() -> socket.getInputStream().read())
             .as("port %d", port)
             .hasMessageMatching(".*(certificate_required|bad_certificate).*");
       }
     }
     assertThatThrownBy(() ->
-            SqlSession.open(
-                "jdbc:mariadb://%s:%d/?user=root".formatted(host.address, TestSite.PORT)))
+            SqlSession.open("jdbc:mariadb://%s:%d/?user=root".formatted(host.address(), Site.PORT)))
         .hasMessageContaining("Access denied");
-    String authority = host.data.resolve("security/ca.pem").toString();
-    for (TestHost instance : site.hosts) {
+    String authority = host.data().resolve("security/ca.pem").toString();
+    for (SiteHost instance : site.hosts()) {
       assertThat(
               Tool.run(
                       "ctl",
                       "nodes",
                       "--ctrl",
-                      instance.address + ":" + cluster.adminPort(),
+                      instance.address() + ":" + cluster.adminPort(),
                       "--ca",
                       authority)
                   .err())
@@ -175,38 +175,38 @@ final class HostLossTest implements Sandbox.Scenario {
   }
 
   private void restoreToBeforeADrop() throws Exception {
-    TestHost founder = site.hosts.getFirst();
+    SiteHost founder = site.hosts().getFirst();
     String expected;
     Instant beforeDrop;
     try (SqlSession sql = site.sql(founder)) {
       sql.run("UPDATE bank.account SET balance = balance"); // waits for commits in doubt
       expected = sql.run(CHECKSUM);
       beforeDrop = Instant.now();
-      TestSite.await(
+      LongWait.until(
           "the clock advances", () -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
       sql.run("DROP TABLE bank.ledger");
     }
-    TestSite.await(
+    LongWait.until(
         "the drop is archived",
-        () -> founder.tool("backup", "list", "--ddl").out().contains("bank.ledger"));
-    for (TestHost host : site.hosts) {
+        () -> site.tool(founder, "backup", "list", "--ddl").out().contains("bank.ledger"));
+    for (SiteHost host : site.hosts()) {
       host.lose();
-      Directories.delete(host.data);
+      Directories.delete(host.data());
       host.useThreads();
     }
     site.init("proxy = off");
-    site.install(site.hosts);
-    founder
-        .tool(
+    site.install(site.hosts());
+    site.tool(
+            founder,
             "restore",
             "--from",
-            site.root.resolve("backups").toString(),
+            site.root().resolve("backups").toString(),
             "--until",
             beforeDrop.toString())
         .done();
-    site.start(site.hosts);
-    for (TestHost host : site.hosts) {
-      try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT + 1))) {
+    site.start(site.hosts());
+    for (SiteHost host : site.hosts()) {
+      try (SqlSession sql = SqlSession.open(site.url(host, Site.PORT + 1))) {
         assertThat(sql.run(CHECKSUM)).isEqualTo(expected);
         load.verify(sql);
       }

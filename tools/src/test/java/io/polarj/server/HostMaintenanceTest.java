@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.tools.site.Sandbox;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,17 +40,17 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
       for (int i = 0; i < 3; i++) {
         site.addHost();
       }
-      site.others(site.hosts.getFirst()).forEach(TestHost::useThreads);
+      site.others(site.hosts().getFirst()).forEach(SiteHost::useThreads);
       site.init("proxy = off");
-      site.install(site.hosts);
-      site.start(site.hosts);
-      load = new TransferLoad(site);
+      site.install(site.hosts());
+      site.start(site.hosts());
+      load = site.startLoad();
       toolsWorkOnEveryHost();
-      aBranchRunsOn(site.hosts.getLast());
+      aBranchRunsOn(site.hosts().getLast());
       rollingRestart();
-      replace(site.hosts.getFirst());
+      replace(site.hosts().getFirst());
       load.stop();
-      restartAll(site.hosts);
+      restartAll(site.hosts());
     } catch (Exception | AssertionError e) {
       site.printLogs();
       throw e;
@@ -55,41 +58,42 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
   }
 
   private void toolsWorkOnEveryHost() throws SQLException {
-    for (TestHost host : site.hosts) {
-      assertThat(host.tool("status").done().out()).contains("active", "standby", "node-3");
-      assertThat(host.tool("pfs", "ls", "/").done().out()).isNotBlank();
-      assertThat(host.tool("ctl", "nodes").done().out()).contains("101", "201", "301");
-      assertThat(host.tool("sql", "-N", "-e", "SELECT @@read_only").done().out()).isEqualTo("0\n");
-      try (SqlSession sql = SqlSession.open(site.url(host, TestSite.PORT) + "&sslMode=trust")) {
+    for (SiteHost host : site.hosts()) {
+      assertThat(site.tool(host, "status").done().out()).contains("active", "standby", "node-3");
+      assertThat(site.tool(host, "pfs", "ls", "/").done().out()).isNotBlank();
+      assertThat(site.tool(host, "ctl", "nodes").done().out()).contains("101", "201", "301");
+      assertThat(site.tool(host, "sql", "-N", "-e", "SELECT @@read_only").done().out())
+          .isEqualTo("0\n");
+      try (SqlSession sql = SqlSession.open(site.url(host, Site.PORT) + "&sslMode=trust")) {
         String large = "x".repeat(4 << 20);
         assertThat(sql.run("SELECT '" + large + "' AS large").equals(large)).isTrue();
       }
-      String admin = host.address + ":" + ClusterIdentity.read(host.data).adminPort();
+      String admin = host.address() + ":" + ClusterIdentity.read(host.data()).adminPort();
       try (CtlClient console = CtlClient.of(admin, site.settings())) {
         JsonNode database = console.get("/v1/database");
         assertThat(database.path("nodes").path(0).path("address").asText())
-            .endsWith(":" + TestSite.PORT);
+            .endsWith(":" + Site.PORT);
         assertThat(database.path("nodes")).hasSize(3);
       }
     }
-    assertThat(site.hosts.getFirst().tool("host", "drain", "h2").err())
+    assertThat(site.tool(site.hosts().getFirst(), "host", "drain", "h2").err())
         .contains("add a host first");
-    assertThat(site.hosts.getFirst().tool("reader", "add").err()).contains("add a host");
+    assertThat(site.tool(site.hosts().getFirst(), "reader", "add").err()).contains("add a host");
   }
 
-  private void aBranchRunsOn(TestHost host) throws Exception {
-    int port = TestSite.PORT + 10;
+  private void aBranchRunsOn(SiteHost host) throws Exception {
+    int port = Site.PORT + 10;
     Program.run(host.polarj("branch", "create", "trial", "--port", "" + port));
     try (SqlSession branch = SqlSession.open(site.url(host, port))) {
       assertThat(branch.run("SELECT COUNT(*) FROM bank.account")).isEqualTo("3");
       branch.run("DROP DATABASE bank");
     }
-    host.tool("branch", "delete", "trial").done();
+    site.tool(host, "branch", "delete", "trial").done();
   }
 
   private void rollingRestart() throws Exception {
     long startNanos = System.nanoTime();
-    for (TestHost host : site.hosts) {
+    for (SiteHost host : site.hosts()) {
       site.makePrimary(host);
       host.stop();
       assertThat(host.output()).doesNotContain("did not stop");
@@ -100,34 +104,34 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
   }
 
   /** The old hosts keep their copies of the topology, which lack the new one. */
-  private void replace(TestHost old) throws Exception {
+  private void replace(SiteHost old) throws Exception {
     long startNanos = System.nanoTime();
-    TestHost added = site.addHost();
-    Path disk = Files.createDirectory(site.root.resolve("disk"));
+    SiteHost added = site.addHost();
+    Path disk = Files.createDirectory(site.root().resolve("disk"));
     site.init(List.of(added), "--disk", disk.toString());
     site.install(List.of(added));
     site.start(List.of(added));
     assertThat(disk.resolve("chunkserver-401/disk.img")).exists();
 
     site.makePrimary(old);
-    assertThat(added.tool("host", "drain", old.name).done().out()).contains("is drained");
+    assertThat(site.tool(added, "host", "drain", old.name()).done().out()).contains("is drained");
     assertThat(replicasOn(101, added)).isZero();
     assertThat(replicasOn(401, added)).isEqualTo(4);
     old.stop();
-    site.hosts.remove(old);
+    site.removeHost(old);
     site.editTopology("\\[host h1][^\\[]*", "");
-    site.install(site.hosts);
+    site.install(site.hosts());
     site.awaitHealthy(added);
     site.makePrimary(added);
     verify("h1 replaced by h4", startNanos);
   }
 
-  private void restartAll(List<TestHost> hosts) throws Exception {
-    for (TestHost host : hosts) {
+  private void restartAll(List<SiteHost> hosts) throws Exception {
+    for (SiteHost host : hosts) {
       host.stop();
-      site.log(host.name + " has stopped");
+      site.log(host.name() + " has stopped");
     }
-    assertThat(hosts.getLast().tool("check").done().out())
+    assertThat(site.tool(hosts.getLast(), "check").done().out())
         .contains("chunkserver 401", "disks are valid");
     site.start(hosts);
     try (SqlSession sql = site.sql(hosts.getFirst())) {
@@ -135,9 +139,9 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
     }
   }
 
-  private static int replicasOn(int node, TestHost via) throws IOException {
+  private int replicasOn(int node, SiteHost via) throws IOException {
     return new ObjectMapper()
-        .readTree(via.tool("ctl", "nodes", "--json").done().out())
+        .readTree(site.tool(via, "ctl", "nodes", "--json").done().out())
         .valueStream()
         .filter(row -> row.path("node").asInt() == node)
         .mapToInt(row -> row.path("replicas").asInt())
@@ -146,7 +150,7 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
 
   private void verify(String step, long startNanos) throws Exception {
     load.awaitEveryWriter();
-    try (SqlSession sql = site.sql(site.hosts.get(1))) {
+    try (SqlSession sql = site.sql(site.hosts().get(1))) {
       site.log(
           "%s: the longest pause of writes was %d ms; all %d acknowledged commits are present"
               .formatted(step, load.longestGapAfter(startNanos).toMillis(), load.verify(sql)));

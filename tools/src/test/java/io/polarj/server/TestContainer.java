@@ -1,6 +1,7 @@
 package io.polarj.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.tools.site.SiteHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,18 +12,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs a container's commands as the image's user, in the network namespace of a {@link TestHost}
+ * Runs a container's commands as the image's user, in the network namespace of a {@link SiteHost}
  * and under the container's host name. The mount points in a command are replaced by directories.
  */
 @NullMarked
 record TestContainer(
     TestImage image,
-    TestHost machine,
+    SiteHost machine,
     String hostName,
     Map<String, Path> mounts,
     Map<String, String> environment) {
   ProcessBuilder command(Iterable<JsonNode> words) {
-    List<String> enter = new ArrayList<>(List.of("ip", "netns", "exec", machine.name));
+    List<String> enter = new ArrayList<>(List.of("ip", "netns", "exec", machine.name()));
     enter.addAll(List.of("unshare", "--uts", "sh", "-c", "hostname $0 && exec \"$@\"", hostName));
     List<String> line = new ArrayList<>();
     words.forEach(word -> line.add(expand(word.asText())));

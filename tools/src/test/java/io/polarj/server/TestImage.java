@@ -3,6 +3,7 @@ package io.polarj.server;
 import static java.util.stream.Collectors.joining;
 
 import io.polarj.server.cluster.JavaCommand;
+import io.polarj.tools.site.Sandbox;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

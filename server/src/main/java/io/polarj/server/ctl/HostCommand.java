@@ -22,14 +22,17 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.CtrlLogDirectory;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code polarj host}: maintenance of the hosts of a running multi-host cluster. */
 @Command(
@@ -42,6 +45,8 @@ public final class HostCommand {
 
   /** Spans a few reports, so that none from before a restart is trusted. */
   private static final int STABLE_POLLS = 8;
+
+  @Spec private CommandSpec spec;
 
   @Command(
       name = "wait",
@@ -66,7 +71,7 @@ public final class HostCommand {
       if (local) {
         LocalHealth health = new LocalHealth(cluster.hosts().self());
         waitFor(() -> health.problem(storage, topology.view()), STABLE_POLLS, seconds);
-        System.out.println("this host has joined the cluster");
+        out().println("this host has joined the cluster");
         return;
       }
       waitFor(
@@ -79,7 +84,7 @@ public final class HostCommand {
           },
           STABLE_POLLS,
           seconds);
-      System.out.println("the cluster is healthy; one host can be stopped");
+      out().println("the cluster is healthy; one host can be stopped");
     }
   }
 
@@ -143,19 +148,19 @@ public final class HostCommand {
           1,
           seconds);
       leaveStore(name, storage);
-      System.out.printf("%s is drained; stop it, and remove it from the topology%n", name);
+      out().printf("%s is drained; stop it, and remove it from the topology%n", name);
     }
   }
 
   /** A member that is gone would still count towards the majority. */
-  private static void leaveStore(String host, StorageAdmin storage) {
+  private void leaveStore(String host, StorageAdmin storage) {
     boolean member =
         storage.store().filter(store -> store.kind() == StoreView.Kind.BUILT_IN).stream()
             .flatMap(store -> store.instances().stream())
             .anyMatch(instance -> instance.member() && instance.host().equals(host));
     if (member) {
       storage.removeStoreMember(host);
-      System.out.println("removed " + host + " from PolarCtrl's store");
+      out().println("removed " + host + " from PolarCtrl's store");
     }
   }
 
@@ -221,13 +226,13 @@ public final class HostCommand {
     }
   }
 
-  private static void removeNode(String node, TopologyConnection topology, Duration drainTimeout) {
+  private void removeNode(String node, TopologyConnection topology, Duration drainTimeout) {
     if (topology.view().topology().member(node).isEmpty()) {
       return;
     }
     if (topology.view().topology().appointment().node().equals(node)) {
       Member primary = topology.switchOver("", NODE_LIMIT.plus(drainTimeout));
-      System.out.printf("%s is now the primary%n", primary.name());
+      out().printf("%s is now the primary%n", primary.name());
     }
     TopologyView view = topology.execute(TopologyAction.REMOVE, node, 0);
     if (!view.states().containsKey(node)) {
@@ -235,11 +240,11 @@ public final class HostCommand {
     }
     topology.await(
         next -> next.topology().member(node).isEmpty(), NODE_LIMIT, node + " did not stop");
-    System.out.println("removed " + node);
+    out().println("removed " + node);
   }
 
   /** Polls until there has been no problem for {@code stablePolls}, and prints each new one. */
-  private static void waitFor(Supplier<String> problem, int stablePolls, int seconds)
+  private void waitFor(Supplier<String> problem, int stablePolls, int seconds)
       throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     String shown = "";
@@ -250,10 +255,14 @@ public final class HostCommand {
         throw new StartException("after " + seconds + " s, " + now);
       }
       if (!now.isEmpty() && !now.equals(shown)) {
-        System.out.println("waiting: " + now);
+        out().println("waiting: " + now);
         shown = now;
       }
     }
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
   }
 
   /** Spares may be down. Otherwise all six log nodes and three page servers must serve. */

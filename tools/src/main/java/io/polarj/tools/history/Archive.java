@@ -3,6 +3,7 @@ package io.polarj.tools.history;
 import io.polarj.backup.BackupWriter;
 import io.polarj.backup.Retention;
 import io.polarj.backup.archive.Inventory;
+import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.restore.RestorePlan;
 import io.polarj.backup.restore.RestorePoint;
@@ -11,6 +12,7 @@ import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.backup.command.SnapshotBackup;
 import io.polarj.server.config.Settings;
+import io.polarj.tools.support.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -48,12 +50,19 @@ public final class Archive {
   }
 
   void restoreInto(Path data) throws IOException {
+    restore(data, new Inventory(repository), Optional.empty());
+  }
+
+  /** Restores the latest state with the most redo, across all the failovers since that backup. */
+  void restoreFromOldestBackup(Path data) throws IOException {
+    Inventory inventory = new Inventory(repository);
+    restore(data, inventory, inventory.backups().stream().map(Manifest::id).sorted().findFirst());
+  }
+
+  private static void restore(Path data, Inventory inventory, Optional<String> backup)
+      throws IOException {
     RestorePlan plan =
-        RestorePlan.of(
-            new Inventory(repository),
-            new RestorePoint.Latest(),
-            Optional.empty(),
-            Optional.empty());
+        RestorePlan.of(inventory, new RestorePoint.Latest(), backup, Optional.empty());
     new RestoredDatabase(data)
         .create(plan, /* direct= */ false, /* allowMissingCold= */ false, _ -> {});
   }

@@ -10,6 +10,8 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.role.Networks;
+import io.polarj.tools.support.Programs;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

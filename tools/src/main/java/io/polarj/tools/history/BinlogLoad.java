@@ -2,6 +2,7 @@ package io.polarj.tools.history;
 
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
+import io.polarj.tools.support.Waits;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

@@ -1,5 +1,6 @@
 package io.polarj.tools.history;
 
+import io.polarj.tools.support.Waits;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -80,7 +81,7 @@ final class BulkLoad implements AutoCloseable {
   }
 
   private boolean indexed() throws SQLException {
-    try (Connection connection = ListAppendClients.connect(port);
+    try (Connection connection = SqlPort.local(port).connectWithDeadline();
         Statement statement = connection.createStatement();
         ResultSet keys = statement.executeQuery("SHOW KEYS FROM trial.bulk WHERE Key_name = 'n'")) {
       return keys.next();
@@ -119,9 +120,8 @@ final class BulkLoad implements AutoCloseable {
   }
 
   private void execute(String... sql) throws SQLException {
-    try (Connection connection = ListAppendClients.connect(port);
+    try (Connection connection = SqlPort.local(port).connectWithDeadline();
         Statement statement = connection.createStatement()) {
-      connection.setNetworkTimeout(Runnable::run, (int) Waits.LIMIT.toMillis());
       for (String each : sql) {
         statement.execute(each);
       }
@@ -129,7 +129,7 @@ final class BulkLoad implements AutoCloseable {
   }
 
   static Contents contents(int port) throws SQLException {
-    try (Connection connection = ListAppendClients.connect(port);
+    try (Connection connection = SqlPort.local(port).connectWithDeadline();
         Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(

@@ -4,6 +4,8 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.tools.support.Programs;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -78,10 +80,9 @@ final class FailoverRounds {
   TopologyView awaitHealthy() {
     TopologyView view =
         topology.await(FailoverRounds::allServe, Waits.LIMIT, "not all nodes rejoined");
-    long since = System.nanoTime();
     long target = clients.commits() + COMMITS_PER_ROUND;
     await("the writers made no progress", () -> clients.commits() >= target);
-    await("not every port answered a strict read", () -> clients.readEverywhereSince(since));
+    clients.threads().awaitProgress(clients.readers());
     return view;
   }
 
@@ -92,7 +93,7 @@ final class FailoverRounds {
   }
 
   private void await(String failure, BooleanSupplier condition) {
-    Waits.until(() -> failure + "; client errors: " + clients.errors(), condition);
+    Waits.until(() -> failure + "; client errors: " + clients.threads().errors(), condition);
   }
 
   private static void print(Fault fault, List<Long> outages) {

@@ -3,6 +3,7 @@ package io.polarj.tools.history;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -149,7 +150,7 @@ final class FaultRounds implements AutoCloseable {
     }
   }
 
-  private void awaitRecovery() throws IOException, SQLException {
+  private void awaitRecovery() throws IOException {
     failovers.awaitHealthy();
     await(
         "the ChunkServers do not recover",
@@ -164,7 +165,7 @@ final class FaultRounds implements AutoCloseable {
   }
 
   /** A gap is legitimate after a long backlog, but only if the status reports it. */
-  private void awaitArchive() throws IOException, SQLException {
+  private void awaitArchive() throws IOException {
     long lsn = clients.durableLsn();
     await(
         "the archive does not catch up",

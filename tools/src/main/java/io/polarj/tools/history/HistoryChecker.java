@@ -92,13 +92,13 @@ final class HistoryChecker {
       List<Long> list = list(seen.key());
       if (seen.length() > list.size()
           || !seen.equals(Observed.of(seen.key(), list.subList(0, seen.length())))) {
-        report("read of data that was later lost", read);
+        report("read of data that was later lost", describe(read, seen));
         return;
       }
       List<Long> missed = list.subList(seen.length(), list.size());
       if (read.strict()
           && missed.stream().anyMatch(id -> acknowledgedBefore(id, read.startNanos()))) {
-        report("stale strict read", read);
+        report("stale strict read", describe(read, seen));
       }
       if (seen.length() > 0) {
         writer(list.get(seen.length() - 1)).precedes(reader);
@@ -107,6 +107,10 @@ final class HistoryChecker {
         reader.precedes(writer(missed.getFirst()));
       }
     }
+  }
+
+  private static String describe(Read read, Observed seen) {
+    return "%s at %s, started at %d".formatted(seen, read.source(), read.startNanos());
   }
 
   /** Sorts the dependency graph topologically. A fractured snapshot, for example, is a cycle. */
@@ -133,6 +137,7 @@ final class HistoryChecker {
     TreeMap<Long, Append> byStart = new TreeMap<>();
     appends.values().stream()
         .filter(append -> append.outcome() == Outcome.COMMITTED)
+        .filter(append -> append.serverId() != History.UNKNOWN_SERVER)
         .forEach(append -> byStart.put(append.startNanos(), append));
     Map<Long, Append> previous = new HashMap<>();
     for (Append commit : byStart.values()) {

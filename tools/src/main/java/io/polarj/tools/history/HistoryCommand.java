@@ -11,20 +11,20 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import io.polarj.server.standby.StandbySetup;
+import io.polarj.tools.history.ClientThreads.Client;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
             + " history and report the failover times. With --faults, add storage, space and archive faults, bulk DML, DDL and backups.")
 public final class HistoryCommand implements Callable<Integer> {
   private static final int STANDBY_PORT_OFFSET = 50;
+  private static final Duration READ_INTERVAL = Duration.ofMillis(40);
 
   /** Small redo files make every few rounds cross a file boundary and a checkpoint. */
   private static final Map<String, String> SETTINGS =
@@ -123,7 +124,8 @@ public final class HistoryCommand implements Callable<Integer> {
       throw new StartException(
           "--rounds, --writers, --readers and --max-commit must be at least 1, and --think at least 0");
     }
-    Set<Fault> faults = faults();
+    Set<Fault> faults =
+        FaultDeck.parse(Fault.class, Objects.requireNonNullElse(faultNames, List.of()));
     if (!Files.isDirectory(in)) {
       throw new StartException("there is no directory " + in);
     }
@@ -152,22 +154,6 @@ public final class HistoryCommand implements Callable<Integer> {
     Directories.delete(root);
     System.out.println("no anomalies: nothing lost, no second writer, no stale strict read");
     return 0;
-  }
-
-  private Set<Fault> faults() {
-    Set<Fault> faults = EnumSet.noneOf(Fault.class);
-    for (String name : faultNames == null ? List.<String>of() : faultNames) {
-      List<Fault> named =
-          Stream.of(Fault.values())
-              .filter(fault -> name.equals("all") || name.equals(fault.toString()))
-              .toList();
-      if (named.isEmpty()) {
-        throw new StartException(
-            "'" + name + "' is not a fault; choose all, or from " + List.of(Fault.values()));
-      }
-      faults.addAll(named);
-    }
-    return faults;
   }
 
   /**
@@ -203,17 +189,19 @@ public final class HistoryCommand implements Callable<Integer> {
   private Optional<Contents> run(Path data, List<Round> plan, ServerFaults servers, Archive archive)
       throws SQLException, IOException {
     ClusterIdentity cluster = ClusterIdentity.read(data);
-    ListAppendClients clients =
-        new ListAppendClients(port, writers, Duration.ofMillis(thinkMillis), xengine);
+    ListAppendClients clients = new ListAppendClients(SqlPort.local(port), xengine);
     try (clients;
         TopologyConnection topology =
             new TopologyConnection(cluster, Networks.separate(cluster, Settings.read(data)))) {
-      clients.readFrom("the primary", port);
+      for (int i = 0; i < writers; i++) {
+        clients.writeToPrimary(SqlPort.local(port), Duration.ofMillis(thinkMillis));
+      }
+      clients.readFrom("the primary", SqlPort.local(port), READ_INTERVAL);
       for (int replica = 1; replica <= readers; replica++) {
-        clients.readFrom("a replica", port + replica);
+        clients.readFrom("a replica", SqlPort.local(port + replica), READ_INTERVAL);
       }
       if (!noStandby) {
-        clients.readFrom("the standby", port + STANDBY_PORT_OFFSET);
+        clients.readFrom("the standby", SqlPort.local(port + STANDBY_PORT_OFFSET), READ_INTERVAL);
       }
       if (plan.isEmpty()) {
         new FailoverRounds(topology, clients).run(rounds);
@@ -243,7 +231,7 @@ public final class HistoryCommand implements Callable<Integer> {
     if (!bulk.consistent()) {
       throw new StartException("a bulk statement was applied in part: " + bulk);
     }
-    return new Contents(ListAppendClients.contents(port), bulk);
+    return new Contents(ListAppendClients.contents(SqlPort.local(port)), bulk);
   }
 
   private void checkRestore(Archive archive, Path data, Contents expected)
@@ -257,19 +245,18 @@ public final class HistoryCommand implements Callable<Integer> {
     System.out.println("the restored database equals its source");
   }
 
-  private void check(ListAppendClients clients) throws SQLException {
+  private void check(ListAppendClients clients) {
     System.out.printf(
         "%d commits, %d reads; load average %.1f on %d cores%n",
         clients.commits(),
         clients.history().reads().size(),
         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
         Runtime.getRuntime().availableProcessors());
-    clients.errors().forEach((error, count) -> System.out.printf("%6d x %s%n", count, error));
-    Map<Long, List<Long>> lists = ListAppendClients.contents(port);
-    requireEmpty(HistoryChecker.check(clients.history(), lists));
-    for (int other : clients.readPorts()) {
+    clients.printErrors();
+    Map<Long, List<Long>> lists = clients.check();
+    for (SqlPort other : clients.readers().stream().map(Client::port).distinct().toList()) {
       if (!ListAppendClients.contents(other).equals(lists)) {
-        throw new StartException("the node on port " + other + " differs from the primary");
+        throw new StartException("the node at " + other + " differs from the primary");
       }
     }
   }

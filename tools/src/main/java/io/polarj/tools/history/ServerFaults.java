@@ -2,6 +2,8 @@ package io.polarj.tools.history;
 
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.ChunkServerRole;
+import io.polarj.tools.support.Programs;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileStore;
@@ -132,19 +134,10 @@ final class ServerFaults implements AutoCloseable {
         List.of("chunkserver", "--node", String.valueOf(server), "--data", data.toString());
     return ProcessHandle.current()
         .children()
-        .filter(child -> Collections.indexOfSubList(arguments(child), role) >= 0)
+        .filter(child -> Collections.indexOfSubList(Programs.arguments(child), role) >= 0)
         .findFirst()
         .orElseThrow(() -> new StartException("ChunkServer " + server + " is not running"))
         .pid();
-  }
-
-  /** {@code ProcessHandle.info} omits the arguments of a long command line. */
-  private static List<String> arguments(ProcessHandle process) {
-    try {
-      return List.of(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).split("\0"));
-    } catch (IOException _) {
-      return List.of(); // It has ended.
-    }
   }
 
   @Override

@@ -2,7 +2,9 @@ package io.polarj.tools.history;
 
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeRow;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +33,7 @@ final class StatusWatch implements AutoCloseable {
       while (!closed) {
         try {
           nodes = NodeRow.of(topology.view(), remote.ctrl().status().services());
-        } catch (IOException _) {
+        } catch (IOException | StartException _) {
           nodes = List.of(); // The command exits with 1 in this case too.
         }
         samples.add(new Sample(System.nanoTime(), writable()));

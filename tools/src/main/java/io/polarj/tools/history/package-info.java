@@ -1,4 +1,5 @@
 /**
- * The failover trial: list-append transactions on real processes, and the checker of their history.
+ * Fault campaigns on one host and on three: list-append transactions on real processes, and the
+ * checker of their history.
  */
 package io.polarj.tools.history;

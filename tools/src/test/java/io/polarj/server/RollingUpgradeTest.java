@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.tools.site.Sandbox;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class RollingUpgradeTest implements Sandbox.Scenario {
   private static final String PREVIOUS = "previous";
   private static final String PREVIOUS_LEVEL = "previous-level";
-  private static final int PROXY_PORT = TestSite.PORT + 99;
 
   private final List<String> schemas = new ArrayList<>();
   private TestSite site;
@@ -50,18 +52,20 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
     topology = root.resolve("topology.conf");
     try {
       startPreviousRelease();
-      load = new TransferLoad(site.hosts.stream().map(host -> site.url(host, PROXY_PORT)).toList());
+      load =
+          new TransferLoad(
+              site.hosts().stream().map(host -> site.url(host, Site.PROXY_PORT)).toList());
       useSql("created");
-      TestHost first = site.hosts.getFirst();
+      SiteHost first = site.hosts().getFirst();
       restart(first, "upgraded", first::useCurrentRelease);
       mixedClusterKeepsTheOldLevel(first);
       restart(first, "rolled back", () -> first.useRelease(previous));
       site.makePrimary(first);
       useSql("reverted");
-      for (TestHost host : site.hosts) {
+      for (SiteHost host : site.hosts()) {
         restart(host, "upgraded", host::useCurrentRelease);
         site.makePrimary(host);
-        useSql("upgraded_" + host.name);
+        useSql("upgraded_" + host.name());
       }
       finalizeAndLeavePostgres();
       load.stop();
@@ -72,43 +76,45 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
   }
 
   private void startPreviousRelease() throws Exception {
-    postgres = new PostgresServer(site.root.resolve("postgres"), TestSite.OUTSIDE);
+    postgres = new PostgresServer(site.root().resolve("postgres"), Site.OUTSIDE);
     StringBuilder text =
-        new StringBuilder("cluster.id = 3d\n" + Tool.SMALL + TestSite.SHARED_MACHINE)
+        new StringBuilder("cluster.id = 3d\n" + Tool.SMALL + Site.SHARED_MACHINE)
             .append("ctrl.database = ")
             .append(postgres.createDatabase("polarctrl"));
     for (int i = 0; i < 3; i++) {
-      TestHost host = site.addHost();
+      SiteHost host = site.addHost();
       host.useRelease(previous);
       installCertificate(host);
-      text.append("\n[host %s]\nid = %d\naddress = %s".formatted(host.name, host.id, host.address))
+      text.append(
+              "\n[host %s]\nid = %d\naddress = %s"
+                  .formatted(host.name(), host.id(), host.address()))
           .append("\nroles = polarctrl, storage, database, proxy\n");
     }
     PrivateFiles.write(topology, text.toString());
-    for (TestHost host : site.hosts) {
+    for (SiteHost host : site.hosts()) {
       host.start("--topology", topology.toString());
     }
-    for (TestHost host : site.hosts) {
+    for (SiteHost host : site.hosts()) {
       host.awaitReady();
     }
-    site.awaitHealthy(site.hosts.getFirst());
+    site.awaitHealthy(site.hosts().getFirst());
     site.log("release " + previousLevel + " runs on all hosts");
   }
 
-  private void installCertificate(TestHost host) throws IOException, InterruptedException {
-    Path authority = site.root.resolve("ca");
+  private void installCertificate(SiteHost host) throws IOException, InterruptedException {
+    Path authority = site.root().resolve("ca");
     Program.run(
         previous.resolve("bin/polarj").toString(),
         "certs",
         "--dir",
         authority.toString(),
-        host.name + "=" + host.address);
-    PrivateFiles.createDirectories(host.data);
-    Program.run("cp", "-a", authority + "/" + host.name, host.data + "/security");
+        host.name() + "=" + host.address());
+    PrivateFiles.createDirectories(host.data());
+    Program.run("cp", "-a", authority + "/" + host.name(), host.data() + "/security");
   }
 
   /** The host has the primary when it stops, which is the worst case. */
-  private void restart(TestHost host, String step, Runnable change) throws Exception {
+  private void restart(SiteHost host, String step, Runnable change) throws Exception {
     site.makePrimary(host);
     load.awaitEveryWriter();
     long startNanos = System.nanoTime();
@@ -117,14 +123,17 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
     host.start("--topology", topology.toString());
     host.awaitReady();
     site.awaitHealthy(host);
-    verify(host.name + " " + step, startNanos);
+    verify(host.name() + " " + step, startNanos);
   }
 
-  private void mixedClusterKeepsTheOldLevel(TestHost upgraded) throws Exception {
-    TestSite.await(
+  private void mixedClusterKeepsTheOldLevel(SiteHost upgraded) throws Exception {
+    LongWait.until(
         "every role reports",
-        () -> upgraded.tool("upgrade", "status").out().matches("(?s)(.*\\bproxy +release){3}.*"));
-    assertThat(upgraded.tool("upgrade", "status").done().out())
+        () ->
+            site.tool(upgraded, "upgrade", "status")
+                .out()
+                .matches("(?s)(.*\\bproxy +release){3}.*"));
+    assertThat(site.tool(upgraded, "upgrade", "status").done().out())
         .containsPattern("10.0.0.1:\\d+ +polarctrl +release " + FormatLevel.NEWEST)
         .containsPattern("10.0.0.2:\\d+ +polarctrl +release " + previousLevel)
         .containsPattern("chunkserver-101 .* release " + FormatLevel.NEWEST)
@@ -132,26 +141,28 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
         .containsPattern("node-1 .* release " + FormatLevel.NEWEST)
         .containsPattern("node-2 .* release " + previousLevel)
         .contains("the format level is " + previousLevel);
-    assertThat(upgraded.tool("upgrade", "finalize").err())
+    assertThat(site.tool(upgraded, "upgrade", "finalize").err())
         .contains("chunkserver-201", "node-3")
         .doesNotContain("node-1");
     useSql("old_primary");
     site.makePrimary(upgraded);
     useSql("new_primary");
-    assertThat(Program.run(site.hosts.getLast().polarj("status"))).contains("node-1", "node-3");
+    assertThat(Program.run(site.hosts().getLast().polarj("status"))).contains("node-1", "node-3");
   }
 
   private void finalizeAndLeavePostgres() throws Exception {
-    TestHost via = site.hosts.getFirst();
+    SiteHost via = site.hosts().getFirst();
     long startNanos = System.nanoTime();
-    TestSite.await("the upgrade is finalized", () -> via.tool("upgrade", "finalize").code() == 0);
-    TestSite.await(
+    LongWait.until(
+        "the upgrade is finalized", () -> site.tool(via, "upgrade", "finalize").code() == 0);
+    LongWait.until(
         "the level has risen",
         () ->
-            via.tool("upgrade", "status")
+            site.tool(via, "upgrade", "status")
                 .out()
                 .contains("the format level is " + FormatLevel.NEWEST));
-    TestSite.await("the store has moved", () -> via.tool("ctl", "store", "migrate").code() == 0);
+    LongWait.until(
+        "the store has moved", () -> site.tool(via, "ctl", "store", "migrate").code() == 0);
     postgres.stop();
     verify("finalized and migrated", startNanos);
 
@@ -162,7 +173,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
 
   /** Stores objects of each kind, and reads all earlier ones through every replica and proxy. */
   private void useSql(String name) throws SQLException {
-    try (SqlSession sql = site.sql(site.hosts.getFirst())) {
+    try (SqlSession sql = site.sql(site.hosts().getFirst())) {
       sql.run(
           "CREATE DATABASE " + name,
           "USE " + name,
@@ -180,8 +191,8 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
           "ANALYZE TABLE t");
     }
     schemas.add(name);
-    for (TestHost host : site.hosts) {
-      for (int port : List.of(TestSite.PORT + 1, PROXY_PORT)) {
+    for (SiteHost host : site.hosts()) {
+      for (int port : List.of(Site.PORT + 1, Site.PROXY_PORT)) {
         readAll(site.url(host, port));
       }
     }
@@ -199,7 +210,7 @@ final class RollingUpgradeTest implements Sandbox.Scenario {
 
   private void verify(String step, long startNanos) throws SQLException {
     load.awaitEveryWriter();
-    try (SqlSession sql = site.sql(site.hosts.get(1))) {
+    try (SqlSession sql = site.sql(site.hosts().get(1))) {
       site.log(
           "%s: the longest pause of writes was %d ms; all %d acknowledged commits are present"
               .formatted(step, load.longestGapAfter(startNanos).toMillis(), load.verify(sql)));

@@ -1,0 +1,138 @@
+package io.polarj.tools.history;
+
+import io.polarj.server.config.StartException;
+import io.polarj.tools.support.Waits;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * JDBC clients that each repeat an operation on a thread of their own, and reconnect after errors.
+ * One thread starts, suspends and closes them.
+ */
+@NullMarked
+final class ClientThreads implements AutoCloseable {
+  private static final Duration MIN_RECONNECT_DELAY = Duration.ofMillis(20);
+
+  interface Operation {
+    void run() throws SQLException;
+  }
+
+  interface Workload {
+    /** Prepares a new connection, and returns the operation to repeat on it. */
+    Operation open(Statement statement) throws SQLException;
+  }
+
+  record Client(String label, SqlPort port, Progress progress) {
+    @Override
+    public String toString() {
+      return label + " at " + port;
+    }
+  }
+
+  private final Map<String, Long> errors = new ConcurrentSkipListMap<>();
+  private final List<Thread> threads = new ArrayList<>();
+  private final List<Client> clients = new ArrayList<>();
+  private final Set<Client> busy = ConcurrentHashMap.newKeySet();
+  private volatile boolean suspended;
+  private volatile boolean closed;
+
+  /** Clients with the same label share the counts of their errors. */
+  Client start(String label, SqlPort port, Duration thinkTime, Workload workload) {
+    Client client = new Client(label, port, new Progress(System.nanoTime()));
+    clients.add(client);
+    threads.add(
+        Thread.ofPlatform()
+            .daemon()
+            .name(client.toString())
+            .start(() -> run(client, thinkTime, workload)));
+    return client;
+  }
+
+  private void run(Client client, Duration thinkTime, Workload workload) {
+    while (!closed) {
+      try (Connection connection = client.port().connect();
+          Statement statement = connection.createStatement()) {
+        Operation operation = workload.open(statement);
+        while (!closed) {
+          runUnlessSuspended(client, operation);
+          LockSupport.parkNanos(thinkTime.toNanos());
+        }
+      } catch (SQLException e) {
+        String error = e.getErrorCode() > 0 ? "error " + e.getErrorCode() : "connection lost";
+        errors.merge(client.label() + ": " + error, 1L, Long::sum);
+        LockSupport.parkNanos(Math.max(MIN_RECONNECT_DELAY.toNanos(), thinkTime.toNanos()));
+      }
+    }
+  }
+
+  /** The client is busy before it reads the flag, so {@link #suspend} cannot miss it. */
+  private void runUnlessSuspended(Client client, Operation operation) throws SQLException {
+    busy.add(client);
+    try {
+      if (!suspended) {
+        long start = System.nanoTime();
+        operation.run();
+        client.progress().succeeded(start, System.nanoTime());
+      }
+    } finally {
+      busy.remove(client);
+    }
+  }
+
+  /** Waits until each of these clients has begun and completed another operation. */
+  void awaitProgress(List<Client> some) {
+    long since = System.nanoTime();
+    Waits.until(
+        () -> "no progress of %s; client errors: %s".formatted(stalled(some, since), errors),
+        () -> stalled(some, since).isEmpty());
+  }
+
+  private static List<Client> stalled(List<Client> some, long sinceNanos) {
+    return some.stream().filter(client -> !client.progress().succeededAfter(sinceNanos)).toList();
+  }
+
+  /** Returns when no operation runs. The connections stay open. */
+  void suspend() {
+    suspended = true;
+    Waits.until(() -> "no reply for " + busy, busy::isEmpty);
+  }
+
+  /** Pauses are measured from here on. */
+  void resume() {
+    clients.forEach(client -> client.progress().restart(System.nanoTime()));
+    suspended = false;
+  }
+
+  List<Client> all() {
+    return List.copyOf(clients);
+  }
+
+  Map<String, Long> errors() {
+    return errors;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    try {
+      for (Thread thread : threads) {
+        if (!thread.join(Duration.ofMinutes(1))) {
+          throw new StartException("no reply for " + thread.getName() + " within a minute");
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException("interrupted while the clients were stopping", e);
+    }
+  }
+}

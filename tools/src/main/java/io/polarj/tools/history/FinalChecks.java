@@ -1,0 +1,107 @@
+package io.polarj.tools.history;
+
+import io.polarj.backup.schedule.BackupScheduler;
+import io.polarj.server.backup.command.BackupCommand;
+import io.polarj.server.check.CheckCommand;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.StartException;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
+import io.polarj.tools.support.Commands;
+import io.polarj.tools.support.Waits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Ends a {@link HostCampaign} whose clients have stopped. It checks the cluster, destroys it, and
+ * restores it from the scheduled backups.
+ */
+@NullMarked
+record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive archive) {
+  private static final List<Integer> WRITABLE_PORTS = List.of(Site.PORT, Site.PROXY_PORT);
+  private static final List<Integer> READ_ONLY_PORTS = List.of(Site.PORT + 1, Site.PORT + 2);
+
+  void run() throws IOException {
+    long startNanos = System.nanoTime();
+    Map<Long, List<Long>> lists = clients.lists().check();
+    for (SiteHost host : site.hosts()) {
+      for (int port : WRITABLE_PORTS) {
+        checkPort(clients.port(host, port), /* readOnly= */ false, lists);
+      }
+      for (int port : READ_ONLY_PORTS) {
+        checkPort(clients.port(host, port), /* readOnly= */ true, lists);
+      }
+    }
+    SiteHost via = site.hosts().getFirst();
+    filler.check(clients.port(via, Site.PORT));
+    site.log("every port of every host has the same lists");
+    awaitArchive(via.data(), startNanos);
+    checkSnapshot(via.data());
+
+    site.hosts().forEach(SiteHost::lose);
+    Commands.run(
+        new BackupCommand(), "verify", "--from=" + archive.directory(), "--data=" + via.data());
+    Path restored = site.root().resolve("restored");
+    archive.restoreFromOldestBackup(restored);
+    try (Cluster _ = new ClusterStart(restored, 0, Site.PORT, false).run(_ -> {})) {
+      checkPort(SqlPort.local(Site.PORT), /* readOnly= */ false, lists);
+      filler.check(SqlPort.local(Site.PORT));
+    }
+    site.log("the restored database equals its source");
+  }
+
+  private static void checkPort(SqlPort port, boolean readOnly, Map<Long, List<Long>> lists) {
+    if ((port.number("SELECT @@read_only") != 0) != readOnly) {
+      throw new StartException("@@read_only should be " + readOnly + " at " + port);
+    }
+    if (!ListAppendClients.contents(port).equals(lists)) {
+      throw new StartException("the lists at " + port + " differ from those of the history");
+    }
+  }
+
+  /** A check that could not run is repeated, but one with findings is not. */
+  private static void checkSnapshot(Path data) {
+    int code =
+        Waits.retry(
+            "`polarj check` fails", () -> Commands.run(new CheckCommand(), "--data=" + data));
+    if (code != 0) {
+      throw new StartException("`polarj check` has found damage");
+    }
+  }
+
+  /** Waits for the last redo, and for the backup that the faults may have delayed. */
+  private void awaitArchive(Path data, long sinceNanos) {
+    long lsn = clients.lists().durableLsn();
+    try (TopologyConnection topology = RemoteCtrl.topology(data);
+        StatusWatch status = new StatusWatch(data, topology)) {
+      Waits.until(
+          () -> "the archive does not catch up: " + status,
+          () -> status.detail("archived_lsn").map(Long::valueOf).orElse(0L) >= lsn);
+      Waits.until(
+          () -> "the scheduled backups do not succeed: " + status,
+          () -> isBackedUp(status, Duration.ofNanos(System.nanoTime() - sinceNanos)));
+    }
+  }
+
+  /** Whether no backup is due, or the newest is at most this old. */
+  private static boolean isBackedUp(StatusWatch status, Duration maxAge) {
+    boolean current =
+        status
+            .detail(BackupScheduler.AGE)
+            .filter(age -> !age.equals("none"))
+            .filter(age ->
+                status.detail("backup_next").isPresent()
+                    || Long.parseLong(age) <= maxAge.toSeconds())
+            .isPresent();
+    return current
+        && status.detail(BackupScheduler.ERROR).isEmpty()
+        && status.detail(BackupScheduler.VERIFY_ERROR).isEmpty();
+  }
+}

@@ -1,0 +1,141 @@
+package io.polarj.tools.history;
+
+import io.polarj.platform.disk.Directories;
+import io.polarj.tools.history.HostRound.Role;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
+import io.polarj.tools.support.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Injects one round's faults of the network and of processes into a healthy site. */
+@NullMarked
+final class HostFaults {
+  private static final int ALL_PERCENT = 100;
+  private static final ActiveFault ENDS_BY_ITSELF = () -> {};
+
+  private final Site site;
+  private final HostRound round;
+  private final SiteHost primary;
+  private final SiteHost polarCtrl;
+  private final SiteHost victim;
+  private final List<SiteHost> others;
+  private final ArrayDeque<ActiveFault> active = new ArrayDeque<>();
+
+  HostFaults(Site site, HostRound round) {
+    this.site = site;
+    this.round = round;
+    primary = site.primary(site.hosts().getFirst());
+    polarCtrl = site.activePolarCtrl(primary);
+    victim =
+        switch (round.victim()) {
+          case PRIMARY -> primary;
+          case ACTIVE_POLARCTRL -> polarCtrl;
+          case REPLICA -> site.others(primary).get(round.peer());
+        };
+    others = site.others(victim);
+  }
+
+  SiteHost victim() {
+    return victim;
+  }
+
+  /** The hosts whose own clients must be served while the faults last. */
+  List<SiteHost> bystanders() {
+    return round.has(HostFault.DROP_LINK) ? List.of(others.get(1 - round.peer())) : others;
+  }
+
+  void inject() throws IOException {
+    for (HostFault fault : round.faults()) {
+      active.push(inject(fault));
+    }
+  }
+
+  /** A stopped host starts before its network is repaired. */
+  void end() throws IOException, SQLException {
+    while (!active.isEmpty()) {
+      active.pop().end();
+    }
+  }
+
+  private ActiveFault inject(HostFault fault) throws IOException {
+    return switch (fault) {
+      case IDLE, GROWTH -> ENDS_BY_ITSELF;
+      case DROP_OUTGOING -> drop(others, List.of(), ALL_PERCENT);
+      case DROP_INCOMING -> drop(List.of(), others, ALL_PERCENT);
+      case DROP_LINK -> drop(List.of(others.get(round.peer())), List.of(), ALL_PERCENT);
+      case PACKET_LOSS -> drop(others, others, round.lossPercent());
+      case KILL_ROLE -> killRole();
+      case KILL_HOST -> {
+        victim.lose();
+        yield victim::start;
+      }
+      case FREEZE_ROLE -> freeze(List.of(process(round.role())));
+      case FREEZE_HOST -> freeze(victim.processes());
+      case RESTART -> {
+        victim.stop();
+        yield victim::start;
+      }
+      case REPLACE -> replace();
+    };
+  }
+
+  /** Drops the victim's packets to the receivers, and the senders' packets to the victim. */
+  private ActiveFault drop(List<SiteHost> receivers, List<SiteHost> senders, int percent) {
+    receivers.forEach(receiver -> receiver.dropFrom(victim, percent));
+    senders.forEach(sender -> victim.dropFrom(sender, percent));
+    return () -> site.hosts().forEach(SiteHost::receiveAll);
+  }
+
+  /** The supervisor restarts a role. For the supervisor itself, this plays the service manager. */
+  private ActiveFault killRole() {
+    Programs.signal("KILL", process(round.role()).pid());
+    if (round.role() != Role.SUPERVISOR) {
+      return ENDS_BY_ITSELF;
+    }
+    return () -> {
+      victim.awaitNoProcess();
+      victim.start();
+    };
+  }
+
+  private static ActiveFault freeze(List<ProcessHandle> processes) {
+    Programs.signal("STOP", processes);
+    return () -> Programs.signal("CONT", processes);
+  }
+
+  private ActiveFault replace() throws IOException {
+    victim.lose();
+    Files.move(
+        victim.data().resolve("log"),
+        site.root().resolve(victim + "-log-until-round-" + round.number()));
+    Directories.delete(victim.data());
+    site.install(List.of(victim));
+    return () -> victim.start("--replace");
+  }
+
+  private ProcessHandle process(Role role) {
+    return switch (role) {
+      case NODE -> victim.role("primary", "replica");
+      case CHUNKSERVER -> victim.role("chunkserver");
+      case POLARCTRL -> victim.role("polarctrl");
+      case PROXY -> victim.role("proxy");
+      case SUPERVISOR -> victim.supervisor();
+    };
+  }
+
+  @Override
+  public String toString() {
+    List<String> where = new ArrayList<>(List.of("on " + victim));
+    if (round.has(HostFault.DROP_LINK)) {
+      where.add("towards " + others.get(round.peer()));
+    }
+    return "%s %s (primary %s, PolarCtrl %s)"
+        .formatted(round, String.join(" ", where), primary, polarCtrl);
+  }
+}

@@ -1,0 +1,213 @@
+package io.polarj.tools.site;
+
+import io.polarj.server.cluster.JavaCommand;
+import io.polarj.server.config.StartException;
+import io.polarj.tools.support.Programs;
+import io.polarj.tools.support.Waits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A host of a {@link Site}: a network namespace on its bridge, and a data directory. */
+@NullMarked
+public final class SiteHost {
+  private final int id;
+  private final Path root;
+  private @Nullable Process up;
+  private int starts;
+
+  /** The unpacked package of another release, or null for this program. */
+  private @Nullable Path release;
+
+  private boolean processes = true;
+
+  SiteHost(int id, Path root) {
+    this.id = id;
+    this.root = root;
+    ip("netns add " + name());
+    ip("link add %1$s type veth peer name eth0 netns %1$s".formatted(name()));
+    ip("link set " + name() + " up");
+    ip("-n %s addr add %s/24 dev eth0".formatted(name(), address()));
+    ip("-n " + name() + " link set eth0 up");
+    ip("-n " + name() + " link set lo up");
+  }
+
+  static void ip(String arguments) {
+    Programs.run(("ip " + arguments).split(" "));
+  }
+
+  public int id() {
+    return id;
+  }
+
+  /** The name of the host and of its namespace. */
+  public String name() {
+    return "h" + id;
+  }
+
+  public String address() {
+    return Site.SUBNET + id;
+  }
+
+  public Path data() {
+    return root.resolve(name());
+  }
+
+  public String node() {
+    return "node-" + id;
+  }
+
+  /** Runs the roles as threads from the next start on, which saves four JVMs. */
+  public void useThreads() {
+    processes = false;
+  }
+
+  public void useRelease(Path unpackedPackage) {
+    release = unpackedPackage;
+  }
+
+  public void useCurrentRelease() {
+    release = null;
+  }
+
+  /** The command is the same on every host, except for the directory. */
+  public void start(String... options) throws IOException {
+    ProcessBuilder builder = polarj("up", processes ? "--processes" : "--no-processes");
+    builder.command().addAll(List.of(options));
+    start(builder);
+  }
+
+  /** Plugs the host in, and runs a command that ends in {@code polarj up}. */
+  public void start(ProcessBuilder builder) throws IOException {
+    ip("link set " + name() + " master " + Site.BRIDGE);
+    builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
+    // Linux divides the processors among sessions, so a starting host does not starve its peers.
+    builder.command().addFirst("setsid");
+    starts++;
+    up = builder.redirectErrorStream(true).redirectOutput(outputFile().toFile()).start();
+  }
+
+  /** A command that runs on this host. */
+  public ProcessBuilder polarj(String... line) {
+    List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name()));
+    if (release == null) {
+      command.addAll(JavaCommand.tool(List.of(line)));
+    } else {
+      command.add(release.resolve("bin/polarj").toString());
+      command.addAll(List.of(line));
+    }
+    command.addAll(List.of("--data", data().toString()));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("POLARJ_CLASS_CACHES", "/nonexistent");
+    builder.environment().put("POLARJ_JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    return builder;
+  }
+
+  public void awaitReady() {
+    awaitOutput("\nready;");
+  }
+
+  public void awaitOutput(String text) {
+    Waits.until(
+        () -> "%s does not print '%s'; see %s".formatted(name(), text.strip(), outputFile()),
+        Site.POLL,
+        () -> !up().isAlive() || output().contains(text));
+    if (!up().isAlive()) {
+      throw new StartException(name() + " has exited, and printed:\n" + output());
+    }
+  }
+
+  /** What the host has printed since its last start. */
+  public String output() {
+    try {
+      return Files.readString(outputFile());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path outputFile() {
+    return root.resolve(name() + "-start-" + starts + ".out");
+  }
+
+  private Process up() {
+    return Objects.requireNonNull(up, "the host has not been started");
+  }
+
+  /** The process of {@code polarj up}. */
+  public ProcessHandle supervisor() {
+    return up().toHandle();
+  }
+
+  /** The process that runs {@code polarj role} with one of these names. */
+  public ProcessHandle role(String... names) {
+    return up().children()
+        .filter(child -> Stream.of(names).anyMatch(name -> runs(child, name)))
+        .findFirst()
+        .orElseThrow(() -> new StartException(name() + " runs no " + String.join(" or ", names)));
+  }
+
+  private static boolean runs(ProcessHandle process, String role) {
+    return Collections.indexOfSubList(Programs.arguments(process), List.of("role", role)) >= 0;
+  }
+
+  /** All processes of the host, the supervisor first. */
+  public List<ProcessHandle> processes() {
+    return up == null
+        ? List.of()
+        : Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
+  }
+
+  /** Stops the host as its service manager would. */
+  public void stop() {
+    up().destroy();
+    Waits.until(() -> name() + " does not stop", () -> !up().isAlive());
+  }
+
+  /** Unplugs the host first, so that its peers see no connection close. */
+  public void lose() {
+    ip("link set " + name() + " nomaster");
+    processes().forEach(ProcessHandle::destroyForcibly);
+    awaitNoProcess();
+  }
+
+  public void awaitNoProcess() {
+    Waits.until(
+        () -> name() + " still has processes",
+        Site.POLL,
+        () -> !up().isAlive() && Programs.run("ip", "netns", "pids", name()).isBlank());
+  }
+
+  /** Silently drops this percentage of the packets that arrive from another host. */
+  public void dropFrom(SiteHost sender, int percent) {
+    nft(
+        """
+        add table ip faults
+        add chain ip faults input { type filter hook input priority 0; }
+        add rule ip faults input ip saddr %s numgen random mod 100 <= %d drop
+        """
+            .formatted(sender.address(), percent - 1));
+  }
+
+  /** Ends the effect of {@link #dropFrom}. */
+  public void receiveAll() {
+    nft("flush ruleset");
+  }
+
+  private void nft(String commands) {
+    Programs.run("ip", "netns", "exec", name(), "nft", commands);
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}
