@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Durable redo is announced immediately. While an announcement is unacknowledged, the next one
  * is delayed briefly, so that many commits share one under load. A replica that keeps up also gets
- * a copy of the redo, which saves it a read from storage.
+ * a copy of the redo, which saves it a read from storage. A replica without readers gets
+ * announcements at longer intervals, unless the primary waits for it.
  *
  * <p>A replica is evicted only a safety margin after its lease has expired by its own clock (R7).
  * After startup, all bounds are held for as long as a lease granted by the previous primary may be
@@ -43,6 +44,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class Announcer {
   private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
+  private static final long IDLE_INTERVAL_NANOS = 20_000_000L;
+
+  /** This much redo is announced without that interval, so that its copy fits the replica. */
+  private static final long MAX_IDLE_BYTES = RecentRedo.CAPACITY / 4;
 
   private final EventLoop loop;
   private final PrimaryLog log;
@@ -57,6 +62,8 @@ public final class Announcer {
   private boolean stopped;
   private Timer tick;
   private Timer deferred;
+  private long deferredUntilNanos;
+  private long hurriedUntilNanos;
 
   /**
    * {@code publish} receives every change of the bounds, which must take effect before it returns.
@@ -77,6 +84,7 @@ public final class Announcer {
   /** Starts the timers. {@code replicasMayExist} is false only for a newly created volume. */
   public void start(boolean replicasMayExist) {
     grace = replicasMayExist;
+    hurriedUntilNanos = now();
     // The predecessor may renew replica leases until its own lease ends.
     graceEndNanos = now() + settings.takeoverNanos() + settings.evictionNanos();
     publishBounds();
@@ -244,6 +252,7 @@ public final class Announcer {
     }
     session.ackSequence = ack.sequence();
     session.readers = ack.readers();
+    session.idle = ack.idle();
     session.link = from;
     session.acknowledgedSequence = Math.max(session.acknowledgedSequence, ack.announceSequence());
     long durable = log.durableLsn();
@@ -261,7 +270,7 @@ public final class Announcer {
     endGraceIfAllFollow();
     publishBounds();
     if (durable > session.announcedDurableLsn) {
-      announce(session);
+      announceAfter(mayWait(session) ? IDLE_INTERVAL_NANOS : 0, session);
     }
   }
 
@@ -337,6 +346,12 @@ public final class Announcer {
     });
   }
 
+  /** Treats all replicas as busy for a moment, because something waits for their progress. */
+  public void hurry() {
+    hurriedUntilNanos = now() + IDLE_INTERVAL_NANOS;
+    durableLsnAdvanced();
+  }
+
   /** Announces redo that has become durable. */
   public void durableLsnAdvanced() {
     if (stopped) {
@@ -352,13 +367,32 @@ public final class Announcer {
 
   private void announceSoon(Session session) {
     boolean outstanding = session.announceSequence > session.acknowledgedSequence;
-    long waited = now() - session.announcedAtNanos;
-    if (!outstanding || waited >= settings.coalesceNanos()) {
+    if (mayWait(session)) {
+      announceAfter(IDLE_INTERVAL_NANOS, session);
+    } else {
+      announceAfter(outstanding ? settings.coalesceNanos() : 0, session);
+    }
+  }
+
+  private boolean mayWait(Session session) {
+    return session.idle
+        && now() - hurriedUntilNanos >= 0
+        && log.durableLsn() - session.announcedDurableLsn < MAX_IDLE_BYTES;
+  }
+
+  /** The interval counts from the session's previous announcement. */
+  private void announceAfter(long intervalNanos, Session session) {
+    long due = session.announcedAtNanos + intervalNanos;
+    if (now() - due >= 0) {
       announce(session);
-    } else if (deferred == null) {
+    } else if (deferred == null || due - deferredUntilNanos < 0) {
+      if (deferred != null) {
+        deferred.cancel();
+      }
+      deferredUntilNanos = due;
       deferred =
           loop.schedule(
-              settings.coalesceNanos() - waited,
+              due - now(),
               () -> {
                 deferred = null;
                 durableLsnAdvanced();
@@ -379,7 +413,8 @@ public final class Announcer {
             durable,
             log.commitLsn(),
             log.checkpointLsn(),
-            session.grantNanos));
+            session.grantNanos,
+            log.acceptsIdleReplicas()));
   }
 
   /** Sends no more than the replica can hold, which also bounds the queue to a stalled one. */

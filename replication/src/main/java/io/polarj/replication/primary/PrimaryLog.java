@@ -20,6 +20,14 @@ public interface PrimaryLog {
     return new byte[0];
   }
 
+  /**
+   * Whether replicas without readers may get rarer announcements. Whatever waits for a replica must
+   * then call {@link Announcer#hurry}.
+   */
+  default boolean acceptsIdleReplicas() {
+    return false;
+  }
+
   /** LSN of the newest durable commit. */
   long commitLsn();
 

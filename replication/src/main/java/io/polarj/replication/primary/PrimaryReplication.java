@@ -34,6 +34,7 @@ public final class PrimaryReplication implements AutoCloseable {
   private final EventLoop loop;
   private final Announcer announcer;
   private final AtomicBoolean announcing = new AtomicBoolean();
+  private final AtomicBoolean hurrying = new AtomicBoolean();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition boundsChanged = lock.newCondition();
   private volatile ReplicationBounds bounds = ReplicationBounds.HOLD;
@@ -67,6 +68,11 @@ public final class PrimaryReplication implements AutoCloseable {
       return redo.formatLevel().atLeast(FormatLevel.V0_3)
           ? redo.recentRedo(fromLsn, toLsn)
           : new byte[0];
+    }
+
+    @Override
+    public boolean acceptsIdleReplicas() {
+      return redo.formatLevel().atLeast(FormatLevel.V0_5);
     }
 
     @Override
@@ -123,7 +129,13 @@ public final class PrimaryReplication implements AutoCloseable {
       ReplicationSettings settings) {
     PrimaryReplication replication =
         new PrimaryReplication(redo, engineBounds, loop, settings, sqlAddress);
-    engineBounds.flushBound(() -> replication.bounds.flushLsn());
+    engineBounds.flushBound(() -> {
+      long flushLsn = replication.bounds.flushLsn();
+      if (flushLsn < redo.durableLsn()) {
+        replication.hurry();
+      }
+      return flushLsn;
+    });
     redo.hold(() -> replication.bounds.retainLsn());
     engineBounds.releaseStartupRedoHold();
     engineBounds.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());
@@ -141,6 +153,15 @@ public final class PrimaryReplication implements AutoCloseable {
       loop.execute(() -> {
         announcing.set(false);
         announcer.durableLsnAdvanced();
+      });
+    }
+  }
+
+  private void hurry() {
+    if (!closed && hurrying.compareAndSet(false, true)) {
+      loop.execute(() -> {
+        hurrying.set(false);
+        announcer.hurry();
       });
     }
   }
@@ -177,6 +198,7 @@ public final class PrimaryReplication implements AutoCloseable {
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private boolean awaitBounds(Predicate<ReplicationBounds> reached, long timeoutNanos)
       throws InterruptedException {
+    hurry();
     lock.lock();
     try {
       waiters++;
@@ -198,6 +220,7 @@ public final class PrimaryReplication implements AutoCloseable {
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // Updated under the lock.
   private void awaitDdlApplied(long lsn) {
+    hurry();
     lock.lock();
     try {
       waiters++;

@@ -31,6 +31,7 @@ final class Session {
   long announcedDurableLsn;
   long progressAtNanos;
   boolean refusedRenewal;
+  boolean idle;
   ReaderReport readers = ReaderReport.NONE;
 
   Session(long replicaId, Attach attach, Link link, long nowNanos) {

@@ -31,6 +31,10 @@ public final class ReplicationCodec implements MessageCodec {
   private static final int READ_POSITION_REPLY = TYPE_BASE + 9;
   private static final int REDO_COPY = TYPE_BASE + 10;
 
+  // A flag that release 0.4 does not know is encoded as a type of its own.
+  private static final int ANNOUNCE_ACCEPTING_IDLE = TYPE_BASE + 11;
+  private static final int IDLE_ACK = TYPE_BASE + 12;
+
   @Override
   public boolean handles(Class<? extends Message> type) {
     return ReplicationMessage.class.isAssignableFrom(type);
@@ -67,7 +71,7 @@ public final class ReplicationCodec implements MessageCodec {
         out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence());
         out.putLong(m.durableLsn()).putLong(m.commitLsn()).putLong(m.releaseLsn());
         out.putLong(m.grantNanos());
-        yield ANNOUNCE;
+        yield m.acceptsIdle() ? ANNOUNCE_ACCEPTING_IDLE : ANNOUNCE;
       }
       case RedoCopy m -> {
         out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.fromLsn()).putBytes(m.redo());
@@ -78,7 +82,7 @@ public final class ReplicationCodec implements MessageCodec {
         out.putLong(m.announceSequence()).putLong(m.appliedLsn());
         out.putLong(m.oldestSnapshotLsn()).putLong(m.neededLsn()).putLong(m.sentNanos());
         m.readers().encode(out);
-        yield ACK;
+        yield m.idle() ? IDLE_ACK : ACK;
       }
       case ReadPositionRequest m -> {
         out.putLong(m.epoch()).putLong(m.replicaId()).putLong(m.sequence());
@@ -105,11 +109,18 @@ public final class ReplicationCodec implements MessageCodec {
       case ATTACH -> attach(in);
       case ATTACH_REPLY -> attachReply(in);
       case ATTACH_REFUSED -> new AttachRefused(in.getLong(), in.getInt(), in.getString());
-      case ANNOUNCE ->
+      case ANNOUNCE, ANNOUNCE_ACCEPTING_IDLE ->
           new Announce(
-              in.getLong(), in.getLong(), in.getLong(), lsn(in), lsn(in), lsn(in), in.getLong());
+              in.getLong(),
+              in.getLong(),
+              in.getLong(),
+              lsn(in),
+              lsn(in),
+              lsn(in),
+              in.getLong(),
+              typeId == ANNOUNCE_ACCEPTING_IDLE);
       case REDO_COPY -> new RedoCopy(in.getLong(), in.getLong(), lsn(in), in.getBytes());
-      case ACK ->
+      case ACK, IDLE_ACK ->
           new Ack(
               in.getLong(),
               in.getLong(),
@@ -119,7 +130,8 @@ public final class ReplicationCodec implements MessageCodec {
               lsn(in),
               lsn(in),
               in.getLong(),
-              ReaderReport.decode(in));
+              ReaderReport.decode(in),
+              typeId == IDLE_ACK);
       case READ_POSITION_REQUEST ->
           new ReadPositionRequest(in.getLong(), in.getLong(), in.getLong());
       case READ_POSITION_REPLY ->

@@ -89,6 +89,7 @@ public sealed interface ReplicationMessage extends Message {
    * @param commitLsn the LSN of the newest durable commit
    * @param releaseLsn the pages in storage contain all changes up to this LSN
    * @param grantNanos the {@code sentNanos} of the newest message that renewed the lease
+   * @param acceptsIdle whether the replica may report that it is idle. Needs format level 0.5.
    */
   record Announce(
       long epoch,
@@ -97,7 +98,8 @@ public sealed interface ReplicationMessage extends Message {
       long durableLsn,
       long commitLsn,
       long releaseLsn,
-      long grantNanos)
+      long grantNanos,
+      boolean acceptsIdle)
       implements ReplicationMessage {}
 
   /**
@@ -107,6 +109,7 @@ public sealed interface ReplicationMessage extends Message {
    * @param oldestSnapshotLsn no reader on the replica needs a version that was replaced at or below
    *     this LSN
    * @param neededLsn the replica will read redo from this LSN on
+   * @param idle whether no transaction began lately, so that announcements may be rarer
    */
   record Ack(
       long epoch,
@@ -117,7 +120,8 @@ public sealed interface ReplicationMessage extends Message {
       long oldestSnapshotLsn,
       long neededLsn,
       long sentNanos,
-      ReaderReport readers)
+      ReaderReport readers,
+      boolean idle)
       implements ReplicationMessage {}
 
   /** Asks for the LSN that strict reads must wait for. A retransmission keeps its sequence. */

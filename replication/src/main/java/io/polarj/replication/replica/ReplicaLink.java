@@ -67,6 +67,7 @@ public final class ReplicaLink {
   private long ackSequence;
   private long ackedAtNanos;
   private long announceSequence;
+  private boolean primaryAcceptsIdle;
   private long durableLsn;
   private long commitLsn;
   private long heardAtNanos;
@@ -288,6 +289,7 @@ public final class ReplicaLink {
     if (!sameSession) {
       ackSequence = 0;
       announceSequence = 0;
+      primaryAcceptsIdle = false;
     }
     LOG.info(
         "attached to the primary at {} as replica {} of epoch {}{}",
@@ -317,6 +319,7 @@ public final class ReplicaLink {
     }
     heardAtNanos = now();
     gate.renew(announce.grantNanos() + leaseNanos);
+    primaryAcceptsIdle = announce.acceptsIdle();
     boolean hasNewRedo = announce.durableLsn() > durableLsn;
     boolean newest = announce.sequence() > announceSequence;
     announceSequence = Math.max(announceSequence, announce.sequence());
@@ -355,7 +358,8 @@ public final class ReplicaLink {
             oldestSnapshot,
             position.neededLsn(),
             ackedAtNanos,
-            readers));
+            readers,
+            primaryAcceptsIdle && gate.idle()));
     if (readers.blockedLocks().isEmpty()) {
       lockRecheckNanos = FIRST_LOCK_RECHECK_NANOS;
     } else if (lockRecheck == null && lockRecheckNanos < settings.heartbeatNanos()) {

@@ -14,6 +14,8 @@ import java.util.function.Predicate;
  * read. Thread-safe.
  */
 final class ServingGate {
+  private static final long IDLE_NANOS = 1_000_000_000L;
+
   private record State(long generation, long leaseEndNanos, boolean attached, boolean ready) {}
 
   private final Clock clock;
@@ -22,6 +24,11 @@ final class ServingGate {
 
   private volatile long waitNanos;
   private volatile long marginNanos;
+
+  /** A flag, so that concurrent readers rarely write to the same memory. */
+  private volatile boolean used = true;
+
+  private long usedNanos;
 
   ServingGate(Clock clock) {
     this.clock = clock;
@@ -126,9 +133,21 @@ final class ServingGate {
 
   /** Throws {@code NotServing} unless a transaction of that generation may be served. */
   void check(long generation) {
+    if (!used) {
+      used = true;
+    }
     if (!serves(generation)) {
       require(await(next -> next.generation != generation || serves(next, 0)), generation);
     }
+  }
+
+  /** Whether no transaction has begun for a second. Only the link's loop may call this. */
+  boolean idle() {
+    if (used) {
+      used = false;
+      usedNanos = clock.nanoTime();
+    }
+    return clock.nanoTime() - usedNanos > IDLE_NANOS;
   }
 
   /** Whether a transaction of that generation may be served now. */

@@ -19,9 +19,11 @@ class ReplicationCodecTest {
               1, 2, 3, 4, 5, 6, Continuity.GRACE, 7, 8, 9, 10, -11, "p:3306"),
           new ReplicationMessage.AttachRefused(1, 2, "why"),
           new ReplicationMessage.RedoCopy(1, 2, 3, new byte[] {4, 5}),
-          new ReplicationMessage.Announce(1, 2, 3, 4, 5, 6, -7),
+          new ReplicationMessage.Announce(1, 2, 3, 4, 5, 6, -7, false),
+          new ReplicationMessage.Announce(1, 2, 3, 4, 5, 6, -7, true),
           new ReplicationMessage.Ack(
-              1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(9, List.of(new Blocked(10, 11)))),
+              1, 2, 3, 4, 5, 6, 7, -8, new ReaderReport(9, List.of(new Blocked(10, 11))), false),
+          new ReplicationMessage.Ack(1, 2, 3, 4, 5, 6, 7, -8, ReaderReport.NONE, true),
           new ReplicationMessage.ReadPositionRequest(1, 2, 3),
           new ReplicationMessage.ReadPositionReply(1, 2, 3, 4),
           new ReplicationMessage.NotAttached(1, 2),
@@ -53,7 +55,7 @@ class ReplicationCodecTest {
       }
     }
     MessageWriter out = new MessageWriter();
-    int type = codec.encode(new ReplicationMessage.Announce(1, 2, 3, -4, 5, 6, 7), out);
+    int type = codec.encode(new ReplicationMessage.Announce(1, 2, 3, -4, 5, 6, 7, false), out);
     assertThatThrownBy(() -> codec.decode(type, new MessageReader(out.toByteArray())))
         .isInstanceOf(MalformedMessageException.class);
   }

@@ -50,6 +50,44 @@ class LeaseProtocolTest {
     assertThat(replica.announced.size() - before).isBetween(5, 150);
   }
 
+  /** Returns the announcements for 100 commits, which are 2 ms apart. */
+  private static int announcements(SimWorld world, Runnable afterCommit) {
+    SimReplica replica = world.replicas.getFirst();
+    int before = replica.announced.size();
+    for (int i = 0; i < 100; i++) {
+      world.primary.write(100);
+      afterCommit.run();
+      world.run(2 * MILLI);
+    }
+    world.run(25 * MILLI);
+    assertThat(replica.applied).isEqualTo(world.volume.durable);
+    return replica.announced.size() - before;
+  }
+
+  @Test
+  void replicaWithoutReadersGetsFewAnnouncementsUnlessSomethingWaitsForIt() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    replica.slowNanos = 0;
+    world.run(2000 * MILLI);
+    assertThat(announcements(world, () -> {})).as("below format level 0.5").isGreaterThan(90);
+
+    world.primary.acceptsIdle = true;
+    world.run(2000 * MILLI);
+    assertThat(announcements(world, () -> {})).isBetween(10, 13);
+    Runnable hurry = () -> world.primary.loop.execute(world.primary.announcer::hurry);
+    assertThat(announcements(world, hurry)).isGreaterThan(90);
+    replica.gate.check(replica.gate.generation());
+    assertThat(announcements(world, () -> {})).isGreaterThan(80);
+
+    world.run(2000 * MILLI);
+    for (int i = 0; i < 3; i++) {
+      world.primary.write(RecentRedo.CAPACITY / 4);
+      world.run(3 * MILLI);
+      assertThat(replica.announced.getLast()).isEqualTo(world.volume.durable);
+    }
+  }
+
   @Test
   void stalledReplicaGetsNoMoreRedoThanItCanHold() {
     SimWorld world = serving(1);

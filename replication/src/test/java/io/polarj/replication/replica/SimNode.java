@@ -209,6 +209,11 @@ final class SimNode implements NodeHost {
 
   private final class Log implements PrimaryLog {
     @Override
+    public boolean acceptsIdleReplicas() {
+      return true;
+    }
+
+    @Override
     public long epoch() {
       return epoch;
     }

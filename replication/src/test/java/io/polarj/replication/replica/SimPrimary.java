@@ -21,6 +21,7 @@ final class SimPrimary {
   final Announcer announcer;
   ReplicationBounds bounds = ReplicationBounds.HOLD;
   long windowLsn = Long.MAX_VALUE;
+  boolean acceptsIdle;
   private boolean ddlRunning;
 
   SimPrimary(
@@ -37,6 +38,11 @@ final class SimPrimary {
         new Announcer(
             loop,
             new PrimaryLog() {
+              @Override
+              public boolean acceptsIdleReplicas() {
+                return acceptsIdle;
+              }
+
               @Override
               public long epoch() {
                 return epoch;
