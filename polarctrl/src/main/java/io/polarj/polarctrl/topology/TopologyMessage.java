@@ -20,7 +20,7 @@ public sealed interface TopologyMessage extends Message {
    * @param promotable whether the node accepts an appointment
    * @param timeoutTicks the silence after which this node may replace the primary; 0 for never
    * @param heardPrimary whether the primary has reached this node since the previous heartbeat
-   * @param stalled whether this primary's writes to the volume are hanging
+   * @param stalled whether this primary's writes to the volume are hanging, or its promotion is
    */
   record MemberHeartbeat(
       String volume,

@@ -62,6 +62,9 @@ public final class NodeAgent {
   /** How long a node declines appointments after a failure, so that other nodes get a turn. */
   private static final int BACKOFF_TICKS = 10;
 
+  /** A longer promotion is reported as stalled, so that another node gets a turn. */
+  private static final long FIRST_PROMOTION_LIMIT_TICKS = 600;
+
   /**
    * A node's part in elections.
    *
@@ -74,14 +77,16 @@ public final class NodeAgent {
   private static final class Tenure {
     final long term;
     final PrimaryLease lease;
+    final long startTick;
     MemberState state = MemberState.PROMOTING;
     long epoch;
     boolean probing;
     long probeTick;
 
-    Tenure(long term, PrimaryLease lease) {
+    Tenure(long term, PrimaryLease lease, long startTick) {
       this.term = term;
       this.lease = lease;
+      this.startTick = startTick;
     }
 
     void transitionTo(MemberState next) {
@@ -111,6 +116,7 @@ public final class NodeAgent {
   private long heardAtNanos;
   private long tick;
   private long promotableFromTick;
+  private long promotionLimitTicks = FIRST_PROMOTION_LIMIT_TICKS;
   private boolean stopped;
 
   public NodeAgent(
@@ -193,7 +199,15 @@ public final class NodeAgent {
             candidacy.promotable() && tick >= promotableFromTick,
             timeout.ticks(),
             primaryReachable,
-            tenure != null && tenure.probing && tick - tenure.probeTick > 1));
+            tenure != null && (promotionOverdue() || probeOverdue())));
+  }
+
+  private boolean promotionOverdue() {
+    return tenure.state == MemberState.PROMOTING && tick - tenure.startTick > promotionLimitTicks;
+  }
+
+  private boolean probeOverdue() {
+    return tenure.probing && tick - tenure.probeTick > 1;
   }
 
   private void received(Message message) {
@@ -249,7 +263,7 @@ public final class NodeAgent {
 
   private void promote(TopologyView appointed) {
     LOG.info("{} is appointed primary in term {}", self.name(), term);
-    tenure = new Tenure(term, new PrimaryLease(loop.clock()));
+    tenure = new Tenure(term, new PrimaryLease(loop.clock()), tick);
     continuePromotion(
         host.fence(appointed.topology().appointment().afterEpoch()),
         epoch -> fenced(epoch, appointed));
@@ -334,6 +348,9 @@ public final class NodeAgent {
   }
 
   private void demote(boolean drain) {
+    if (promotionOverdue()) {
+      promotionLimitTicks *= 2; // A recovery that is only slow must be able to finish on some node.
+    }
     tenure.transitionTo(MemberState.DEMOTING);
     whenDone(
         host.stepDown(drain),

@@ -112,6 +112,28 @@ final class FailoverSimulationTest {
   }
 
   @Test
+  void nodeThatLosesStorageDuringItsPromotionIsReplaced() {
+    SimNode successor = world.nodes.get(1);
+    successor.reachesStorage = false;
+    world.switchOver(successor);
+    world.run(70_000);
+    assertThat(world.primaries()).isEmpty();
+    world.run(15_000);
+    assertThat(world.primaries()).hasSize(1).doesNotContain(successor);
+    world.heal();
+    world.run(5_000);
+    assertHealthy(world);
+  }
+
+  @Test
+  void recoveryThatOutlastsTheFirstLimitOnEveryNodeFinishes() {
+    world.recoveryNanos = 100_000 * MILLI;
+    world.switchOver(world.nodes.get(1));
+    world.run(420_000);
+    assertHealthy(world);
+  }
+
+  @Test
   void frozenPrimaryIsReplacedAndRejoins() {
     first.loop.pause(6_000 * MILLI);
     assertReplacedWithin(4_600);

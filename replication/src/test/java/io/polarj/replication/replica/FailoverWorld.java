@@ -32,6 +32,7 @@ final class FailoverWorld implements Coordinator.Storage {
   SimLoop ctrl;
   String outsideWriter = "";
   boolean storageUp = true;
+  long recoveryNanos;
   double recoveryFailureRate;
   long maxStepNanos = 40 * SimWorld.MILLI;
 

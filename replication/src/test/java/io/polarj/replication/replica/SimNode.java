@@ -142,6 +142,12 @@ final class SimNode implements NodeHost {
 
   @Override
   public CompletableFuture<Void> recover(PrimaryLease granted) {
+    CompletableFuture<Void> replayed = new CompletableFuture<>();
+    loop.schedule(world.recoveryNanos, () -> replayed.complete(null));
+    return replayed.thenCompose(_ -> startAnnouncing(granted));
+  }
+
+  private CompletableFuture<Void> startAnnouncing(PrimaryLease granted) {
     return io(() -> {
       if (epoch != volume.epoch || world.random.chance(world.recoveryFailureRate)) {
         throw new IllegalStateException("recovery failed");
