@@ -30,7 +30,12 @@ record RoleJvmOptions(
   private static final Pattern TUNING =
       Pattern.compile(
           "-XX:[+-]UseTransparentHugePages|-Xlog:pagesize=.*"
-              + "|-XX:(FreqInlineSize|InlineSmallCode|CICompilerCount)=.*");
+              + "|-XX:(FreqInlineSize|InlineSmallCode)=.*");
+
+  /**
+   * More compiler threads keep up with many sessions, but would only delay another role's start.
+   */
+  private static final Pattern NODE_TUNING = Pattern.compile(TUNING + "|-XX:CICompilerCount=.*");
 
   private static final List<String> QUICK_COMPILER_ONLY =
       List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=160m");
@@ -38,7 +43,8 @@ record RoleJvmOptions(
   List<String> of(RoleSpec spec) {
     List<String> options = new ArrayList<>(memory(spec));
     if (isWorthOptimizing(spec)) {
-      supervisorOptions.stream().filter(TUNING.asMatchPredicate()).forEach(options::add);
+      Pattern inherited = spec instanceof RoleSpec.Node ? NODE_TUNING : TUNING;
+      supervisorOptions.stream().filter(inherited.asMatchPredicate()).forEach(options::add);
     } else {
       options.addAll(QUICK_COMPILER_ONLY);
     }

@@ -53,9 +53,10 @@ final class RoleJvmOptionsTest {
     List<String> tuning = List.of("-XX:+UseTransparentHugePages", "-XX:CICompilerCount=12");
     List<String> supervisor = List.of("-Xms512m", tuning.get(0), "-Xmx3072m", tuning.get(1));
 
-    assertThat(new RoleJvmOptions(Settings.defaults(), 0, 2, supervisor).of(NODE))
-        .containsAll(tuning)
-        .doesNotContain("-Xms512m", "-Xmx3072m");
+    RoleJvmOptions options = new RoleJvmOptions(Settings.defaults(), 0, 2, supervisor);
+
+    assertThat(options.of(NODE)).containsAll(tuning).doesNotContain("-Xms512m", "-Xmx3072m");
+    assertThat(options.of(PROXY)).contains(tuning.get(0)).doesNotContain(tuning.get(1));
   }
 
   private static List<String> logNodeOptions(int logMembers, int processors) {
