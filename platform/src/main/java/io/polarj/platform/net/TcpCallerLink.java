@@ -135,7 +135,8 @@ final class TcpCallerLink implements Link {
   private void attempted(ChannelFuture attempt) {
     connecting = false;
     if (!attempt.isSuccess()) {
-      failed(attempt.cause().getMessage());
+      // The name of an abstract socket begins with NUL, which tools print as @.
+      failed(String.valueOf(attempt.cause().getMessage()).replace('\0', '@'));
       return;
     }
     Channel connected = attempt.channel();

@@ -183,7 +183,10 @@ public final class VolumeAccess implements AutoCloseable {
       WriterLease lease = leases.acquire(loop, client, volume);
       boolean writer = lease != null;
       device = openDevice(name, networks, loop, network, client, volume, lease);
-      if (writer && !Mkfs.formatted(device)) {
+      if (!Mkfs.formatted(device)) {
+        if (!writer) {
+          throw new IOException("no primary has formatted it yet");
+        }
         Mkfs.run(
             device,
             MkfsOptions.forVolume(volume.sizeBytes()).forAnyFiles(volume.sizeBytes()),
