@@ -5,7 +5,7 @@
 # one writer on each proxy. A round restarts every host once, while it has the primary. With the
 # unpacked package of an earlier release, the cluster starts with that, and the first round upgrades
 # it. SETTINGS may hold further settings, as KEY=VALUE separated by spaces, and UP_OPTIONS
-# options for `polarj up`.
+# options for `polarj up`. For comparison, the script ends with a crash of the primary's host.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 [ $# -ge 3 ] || { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
@@ -13,6 +13,7 @@ directory=$1 port=$2 rounds=$3 first=${4:-$home}
 mkdir "$directory"
 hosts=(1 2 3)
 subnet=127.0.62
+declare -rA DOWN_SECONDS=([TERM]=2 [KILL]=10) # a start must not compete with the promotion
 up=() writers=()
 
 stop_all() {
@@ -77,16 +78,20 @@ longest_pauses() { # HOST
         FROM probe.commits) AS gaps GROUP BY writer) AS pauses"
 }
 
-restart() { # HOST
+restart() { # HOST SIGNAL
   local answer
   answer=$(tool "$1" switchover --to "node-$1" 2>&1) || [[ $answer = *'already the primary'* ]] ||
     { echo "$answer" >&2; exit 1; }
   sql "$1" -e 'DELETE FROM probe.commits'
   start_writers
   echo "$(date +%T.%3N) stopping h$1" >>"$directory/steps.log"
-  kill "${up[$1]}"
-  wait "${up[$1]}" || true # ended by a signal
-  sleep 2
+  if [ "$2" = KILL ]; then
+    pkill -KILL -s "${up[$1]}" # every process of the host
+  else
+    kill "${up[$1]}"
+  fi
+  wait "${up[$1]}" 2>/dev/null || true # ended by a signal
+  sleep "${DOWN_SECONDS[$2]}"
   start "$1" "$home"
   await_health "$1"
   stop_writers
@@ -104,7 +109,9 @@ for host in "${hosts[@]}"; do await_health "$host"; done
 sql 1 -e 'CREATE DATABASE probe; CREATE TABLE probe.commits (id SERIAL, writer INT, at DATETIME(6))'
 for ((round = 1; round <= rounds; round++)); do
   for host in "${hosts[@]}"; do
-    restart "$host"
+    restart "$host" TERM
     echo "round $round, h$host restarted: the writers' longest pauses were $(longest_pauses "$host") ms"
   done
 done
+restart 1 KILL
+echo "h1 crashed: the writers' longest pauses were $(longest_pauses 1) ms"
