@@ -49,6 +49,9 @@ public final class Announcer {
   /** This much redo is announced without that interval, so that its copy fits the replica. */
   private static final long MAX_IDLE_BYTES = RecentRedo.CAPACITY / 4;
 
+  private static final long MAX_PATIENT_LAG_BYTES = 512 << 10;
+  private static final int PATIENT_LEASES = 3;
+
   private final EventLoop loop;
   private final PrimaryLog log;
   private final ReplicationSettings settings;
@@ -307,7 +310,7 @@ public final class Announcer {
     }
     List<Session> expired = new ArrayList<>();
     for (Session session : sessions.values()) {
-      if (now() - session.leaseDeadlineNanos >= 0) {
+      if (now() - session.leaseDeadlineNanos >= patienceNanos(session)) {
         expired.add(session);
       } else if (now() - session.announcedAtNanos >= settings.heartbeatNanos()) {
         announce(session);
@@ -323,6 +326,16 @@ public final class Announcer {
       session.link.send(new NotAttached(log.epoch(), session.replicaId));
     }
     publishBounds();
+  }
+
+  /**
+   * How long an expired lease stays without an eviction. A replica that is only overloaded keeps
+   * its readers and its cache, unless it delays DDL or much flushing.
+   */
+  private long patienceNanos(Session session) {
+    boolean delays =
+        log.awaitsReplicas() || log.durableLsn() - session.flushLsn() > MAX_PATIENT_LAG_BYTES;
+    return delays || session.refusedRenewal ? 0 : PATIENT_LEASES * settings.leaseNanos();
   }
 
   private void publishBounds() {

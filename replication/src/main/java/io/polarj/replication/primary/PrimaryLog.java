@@ -28,6 +28,11 @@ public interface PrimaryLog {
     return false;
   }
 
+  /** Whether a statement may be waiting for the replicas, so that an eviction is urgent. */
+  default boolean awaitsReplicas() {
+    return true;
+  }
+
   /** LSN of the newest durable commit. */
   long commitLsn();
 

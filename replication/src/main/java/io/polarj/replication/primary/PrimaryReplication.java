@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
@@ -41,7 +42,8 @@ public final class PrimaryReplication implements AutoCloseable {
   private volatile int waiters;
   private volatile boolean closed;
 
-  private record EngineLog(RedoFeed redo, EngineBounds engineBounds, Checkpoint opened)
+  private record EngineLog(
+      RedoFeed redo, EngineBounds engineBounds, Checkpoint opened, BooleanSupplier awaited)
       implements PrimaryLog {
     @Override
     public long epoch() {
@@ -76,6 +78,11 @@ public final class PrimaryReplication implements AutoCloseable {
     }
 
     @Override
+    public boolean awaitsReplicas() {
+      return awaited.getAsBoolean();
+    }
+
+    @Override
     public long commitLsn() {
       return Math.max(0, engineBounds.durableCommitLsn());
     }
@@ -101,7 +108,7 @@ public final class PrimaryReplication implements AutoCloseable {
     announcer =
         new Announcer(
             loop,
-            new EngineLog(redo, engineBounds, redo.checkpoint()),
+            new EngineLog(redo, engineBounds, redo.checkpoint(), () -> waiters > 0),
             settings,
             sqlAddress,
             this::publish);

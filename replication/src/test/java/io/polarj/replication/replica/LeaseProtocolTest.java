@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the announcer and the link together, one property at a time. */
 class LeaseProtocolTest {
   private static final ReplicationSettings SETTINGS = ReplicationSettings.defaults();
+  private static final long LEASE = SETTINGS.leaseNanos();
 
   private static SimWorld serving(int replicas) {
     SimWorld world = new SimWorld(1, SETTINGS);
@@ -86,6 +87,49 @@ class LeaseProtocolTest {
       world.run(3 * MILLI);
       assertThat(replica.announced.getLast()).isEqualTo(world.volume.durable);
     }
+  }
+
+  private static SimWorld withPausedReplica(long leases) {
+    SimWorld world = serving(1);
+    world.primary.awaitsReplicas = false;
+    world.replicas.getFirst().loop.pause(leases * LEASE);
+    world.primary.write(100);
+    world.run(2 * LEASE);
+    assertThat(world.primary.announcer.replicas()).hasSize(1);
+    return world;
+  }
+
+  @Test
+  void replicaThatPausesPastItsLeaseKeepsItsReadersIfNothingWaitsForIt() {
+    SimWorld world = withPausedReplica(3);
+    ServingGate gate = world.replicas.getFirst().gate;
+    long generation = gate.generation();
+    assertThat(gate.open()).isFalse();
+    world.run(2 * LEASE);
+    assertThat(gate.serves(generation)).isTrue();
+  }
+
+  @Test
+  void expiredReplicaIsEvictedOnceDdlWaits() {
+    SimWorld world = withPausedReplica(10);
+    world.primary.awaitsReplicas = true;
+    world.run(LEASE / 4);
+    assertThat(world.primary.announcer.replicas()).isEmpty();
+  }
+
+  @Test
+  void expiredReplicaIsEvictedOnceItDelaysMuchFlushing() {
+    SimWorld world = withPausedReplica(10);
+    world.primary.write(1 << 20);
+    world.run(LEASE / 4);
+    assertThat(world.primary.announcer.replicas()).isEmpty();
+  }
+
+  @Test
+  void expiredReplicaThatDelaysNothingIsEvictedInTheEnd() {
+    SimWorld world = withPausedReplica(10);
+    world.run(3 * LEASE);
+    assertThat(world.primary.announcer.replicas()).isEmpty();
   }
 
   @Test

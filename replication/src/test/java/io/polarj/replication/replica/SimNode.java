@@ -215,6 +215,11 @@ final class SimNode implements NodeHost {
 
   private final class Log implements PrimaryLog {
     @Override
+    public boolean awaitsReplicas() {
+      return false;
+    }
+
+    @Override
     public boolean acceptsIdleReplicas() {
       return true;
     }

@@ -22,6 +22,7 @@ final class SimPrimary {
   ReplicationBounds bounds = ReplicationBounds.HOLD;
   long windowLsn = Long.MAX_VALUE;
   boolean acceptsIdle;
+  boolean awaitsReplicas = true;
   private boolean ddlRunning;
 
   SimPrimary(
@@ -38,6 +39,11 @@ final class SimPrimary {
         new Announcer(
             loop,
             new PrimaryLog() {
+              @Override
+              public boolean awaitsReplicas() {
+                return awaitsReplicas;
+              }
+
               @Override
               public boolean acceptsIdleReplicas() {
                 return acceptsIdle;
