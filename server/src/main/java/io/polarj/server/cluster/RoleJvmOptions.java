@@ -26,16 +26,14 @@ record RoleJvmOptions(
   /** A ChunkServer's heap allows its disk to grow to this size, whatever the settings say. */
   private static final long GROWN_DISK_BYTES = 16L << 40;
 
-  /** What {@code bin/polarj} chose for this machine, or the operator in POLARJ_JAVA_OPTS. */
+  /**
+   * What {@code bin/polarj} chose for this machine, or the operator in POLARJ_JAVA_OPTS. Additional
+   * compiler threads are left out, because they would starve the other roles' collectors and loops.
+   */
   private static final Pattern TUNING =
       Pattern.compile(
           "-XX:[+-]UseTransparentHugePages|-Xlog:pagesize=.*"
               + "|-XX:(FreqInlineSize|InlineSmallCode)=.*");
-
-  /**
-   * More compiler threads keep up with many sessions, but would only delay another role's start.
-   */
-  private static final Pattern NODE_TUNING = Pattern.compile(TUNING + "|-XX:CICompilerCount=.*");
 
   private static final List<String> QUICK_COMPILER_ONLY =
       List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=160m");
@@ -43,8 +41,7 @@ record RoleJvmOptions(
   List<String> of(RoleSpec spec) {
     List<String> options = new ArrayList<>(memory(spec));
     if (isWorthOptimizing(spec)) {
-      Pattern inherited = spec instanceof RoleSpec.Node ? NODE_TUNING : TUNING;
-      supervisorOptions.stream().filter(inherited.asMatchPredicate()).forEach(options::add);
+      supervisorOptions.stream().filter(TUNING.asMatchPredicate()).forEach(options::add);
     } else {
       options.addAll(QUICK_COMPILER_ONLY);
     }

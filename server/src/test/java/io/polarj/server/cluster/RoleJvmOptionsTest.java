@@ -49,14 +49,13 @@ final class RoleJvmOptionsTest {
   }
 
   @Test
-  void aRoleInheritsTheSupervisorsTuningButNotItsHeap() {
-    List<String> tuning = List.of("-XX:+UseTransparentHugePages", "-XX:CICompilerCount=12");
-    List<String> supervisor = List.of("-Xms512m", tuning.get(0), "-Xmx3072m", tuning.get(1));
+  void aRoleInheritsTheSupervisorsTuningButNotItsHeapOrCompilerThreads() {
+    String tuning = "-XX:+UseTransparentHugePages";
+    List<String> supervisor = List.of("-Xmx3072m", tuning, "-XX:CICompilerCount=12");
 
-    RoleJvmOptions options = new RoleJvmOptions(Settings.defaults(), 0, 2, supervisor);
-
-    assertThat(options.of(NODE)).containsAll(tuning).doesNotContain("-Xms512m", "-Xmx3072m");
-    assertThat(options.of(PROXY)).contains(tuning.get(0)).doesNotContain(tuning.get(1));
+    assertThat(new RoleJvmOptions(Settings.defaults(), 0, 2, supervisor).of(NODE))
+        .contains(tuning)
+        .doesNotContain("-Xmx3072m", "-XX:CICompilerCount=12");
   }
 
   private static List<String> logNodeOptions(int logMembers, int processors) {
