@@ -55,7 +55,8 @@ final class SwitchCore {
   private final SwitchSettings settings;
   private final long clientId;
   private long epoch;
-  private final ArrayDeque<Piece> queue = new ArrayDeque<>();
+  private final ArrayDeque<Piece> queuedWrites = new ArrayDeque<>();
+  private final ArrayDeque<Piece> queuedReads = new ArrayDeque<>();
   private final ArrayList<Piece> inFlight = new ArrayList<>();
   private final TreeMap<ChunkId, WriteLane> lanes = new TreeMap<>();
   private final Long2ObjectHashMap<Piece> reads = new Long2ObjectHashMap<>();
@@ -103,7 +104,7 @@ final class SwitchCore {
       long now = loop.clock().nanoTime();
       for (Piece piece : io.pieces) {
         piece.startNanos = now;
-        queue.add(piece);
+        (io.write ? queuedWrites : queuedReads).add(piece);
       }
       pump();
     }
@@ -114,9 +115,7 @@ final class SwitchCore {
     if (newEpoch <= epoch) {
       return;
     }
-    ArrayList<Piece> all = new ArrayList<>(inFlight);
-    all.addAll(queue);
-    for (Piece piece : all) {
+    for (Piece piece : pending()) {
       if (piece.io.write) {
         fail(piece.io, stale(piece.io, "the epoch was raised to " + newEpoch));
       }
@@ -128,15 +127,21 @@ final class SwitchCore {
   /** Limits all pending requests to {@code nanos} from now. */
   void endWithin(long nanos) {
     long limit = loop.clock().nanoTime() + nanos;
-    inFlight.forEach(piece -> piece.endBy(limit));
-    queue.forEach(piece -> piece.endBy(limit));
+    pending().forEach(piece -> piece.endBy(limit));
+  }
+
+  private List<Piece> pending() {
+    List<Piece> all = new ArrayList<>(inFlight);
+    all.addAll(queuedWrites);
+    all.addAll(queuedReads);
+    return all;
   }
 
   void close() {
     closed = true;
-    ArrayList<Piece> all = new ArrayList<>(inFlight);
-    all.addAll(queue);
-    queue.clear();
+    List<Piece> all = pending();
+    queuedWrites.clear();
+    queuedReads.clear();
     for (Piece piece : all) {
       fail(
           piece.io, new PfsException(Errno.EBADF, piece.io.describe() + ": the volume was closed"));
@@ -168,18 +173,25 @@ final class SwitchCore {
     return view == 0 ? RestoreCount.before(snapshot) : 0;
   }
 
+  /** Reads and writes have separate limits, so that a page miss never queues behind a flush. */
   private void pump() {
-    Iterator<Piece> waiting = queue.iterator();
-    while (inFlight.size() < settings.maxInFlight() && waiting.hasNext()) {
+    while (reads.size() < settings.maxInFlight() && !queuedReads.isEmpty()) {
+      Piece piece = queuedReads.poll();
+      if (!piece.io.ended()) {
+        launch(piece);
+      }
+    }
+    Iterator<Piece> waiting = queuedWrites.iterator();
+    while (inFlight.size() - reads.size() < settings.maxInFlight() && waiting.hasNext()) {
       Piece piece = waiting.next();
       if (piece.io.ended()) {
         waiting.remove();
-      } else if (!piece.io.write || !lane(piece).blocked()) {
+      } else if (!lane(piece).blocked()) {
         waiting.remove();
         launch(piece);
       }
     }
-    if (!(inFlight.isEmpty() && queue.isEmpty()) && !sweeping) {
+    if (!(inFlight.isEmpty() && queuedWrites.isEmpty()) && !sweeping) {
       sweeping = true;
       loop.schedule(SWEEP_NANOS, this::sweep);
     }
@@ -387,8 +399,10 @@ final class SwitchCore {
   private void sweep() {
     sweeping = false;
     long now = loop.clock().nanoTime();
-    while (!queue.isEmpty() && now - queue.peek().deadlineNanos >= 0) {
-      timeOut(queue.poll());
+    for (ArrayDeque<Piece> queue : List.of(queuedWrites, queuedReads)) {
+      while (!queue.isEmpty() && now - queue.peek().deadlineNanos >= 0) {
+        timeOut(queue.poll());
+      }
     }
     for (Piece piece : List.copyOf(inFlight)) {
       if (piece.flightIndex >= 0) {

@@ -3,7 +3,7 @@ package io.polarj.pfs.polarswitch;
 /**
  * Settings of a {@link PolarSwitch}.
  *
- * @param maxInFlight the maximum number of pieces in flight; further pieces are queued
+ * @param maxInFlight the maximum number of pieces of reads in flight, and that of writes
  * @param attemptTimeoutMillis the time without a reply after which a piece is sent to another
  *     member; doubles on each attempt up to {@code longestAttemptTimeoutMillis}
  * @param firstBackoffMillis the backoff after a rejection; doubles up to {@code maxBackoffMillis}

@@ -453,6 +453,15 @@ final class PolarSwitchTest {
   }
 
   @Test
+  void readDoesNotQueueBehindWrites() {
+    servers.refuseAt.put(0L, Status.BUSY);
+    for (int i = 0; i <= SETTINGS.maxInFlight(); i++) {
+      write(0, filled(4096, 1));
+    }
+    succeeds(read(8192, filled(4096, 0)), 10);
+  }
+
+  @Test
   void ioContinuesWithoutPolarCtrl() {
     servers.polarCtrlDead = true;
     servers.down.add(1);
