@@ -65,6 +65,7 @@ record InjectedBugCase(String name, String where, LongFunction<Run> attempt, lon
     rows.add(of(InjectedBug.SKIP_COPY_ON_WRITE, NamedScenario.SNAPSHOTS, 1));
     rows.add(of(InjectedBug.SNAPSHOT_AFTER_NEWER_WRITE, NamedScenario.SNAPSHOTS, 1));
     rows.add(of(InjectedBug.CLONE_BEFORE_DURABLE, NamedScenario.SNAPSHOTS, 15));
+    rows.add(of(InjectedBug.TRUST_LOCAL_COPY, NamedScenario.SHORT_CIRCUIT, 1));
     return rows;
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** The seeded scenarios and their shares of a campaign, in thousandths. */
 enum NamedScenario {
-  RAFT("raft", 229, Options.DEFAULT),
+  RAFT("raft", 209, Options.DEFAULT),
   ELECTIONS("elections", 50, Options.DEFAULT.targetingElections()),
   MEMBERS("members", 220, Options.DEFAULT.reconfiguring()),
   REPLACED_DISK("replaced-disk", 220, Options.DEFAULT.replacingDisks()),
@@ -47,6 +47,15 @@ enum NamedScenario {
       "page-snapshots",
       20,
       ClusterOptions.DEFAULT.writingPages().with(Trait.SNAPSHOTS).with(Trait.DISCARDS)),
+  /** {@link #DISCARDS} with reads of disks that lag, rot and move their blocks. */
+  SHORT_CIRCUIT(
+      "short-circuit",
+      20,
+      ClusterOptions.DEFAULT
+          .singleWriter()
+          .with(Trait.SHORT_CIRCUIT)
+          .with(Trait.SNAPSHOTS)
+          .with(Trait.DISCARDS)),
   IDLE("idle", 30, ClusterOptions.DEFAULT.idle()),
   IDLE_LOST_NODE("idle-lost-node", 10, ClusterOptions.DEFAULT.idle().with(Trait.LOST_NODE)),
   /** One impaired ChunkServer under sustained writes; its one fault cannot be left out. */

@@ -34,7 +34,7 @@ public final class SimCommand {
       polarj sim shrink --scenario NAME --seed N [--runs N]
       polarj sim campaign --seeds N [--seed N] [--threads N] [--state FILE]
       polarj sim planted [--plant BUG] [--seeds N] [--threads N]
-        NAME          raft, elections, members, replaced-disk, cluster, bit-rot, power-cut, tight-log, lost-node, lost-write, ctrl-away, snapshots, discards, pages, page-snapshots, idle, idle-lost-node, minority, paxos; run also accepts model
+        NAME          raft, elections, members, replaced-disk, cluster, bit-rot, power-cut, tight-log, lost-node, lost-write, ctrl-away, snapshots, discards, pages, page-snapshots, short-circuit, idle, idle-lost-node, minority, paxos; run also accepts model
         run           seeds N, N+1, ... (from 1), count of them (20), no new one after the budget
         replay        one seed twice: both runs must be identical; takes the options that shrink prints
         fuzz          random scenarios on all cores until the budget is spent (60) or a run fails; the first seed is drawn and printed

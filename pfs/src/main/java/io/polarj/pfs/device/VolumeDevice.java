@@ -41,6 +41,11 @@ public interface VolumeDevice extends AutoCloseable {
     return 0;
   }
 
+  /** The number of reads that went straight to a disk of this host. */
+  default long shortCircuitReads() {
+    return 0;
+  }
+
   boolean readOnly();
 
   void read(long offset, MemorySegment target, IoCallback done);

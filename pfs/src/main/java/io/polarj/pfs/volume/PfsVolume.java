@@ -139,6 +139,11 @@ public final class PfsVolume implements FileSystem {
     return volume;
   }
 
+  /** The number of reads that went straight to a disk of this host. */
+  public long shortCircuitReads() {
+    return io.device().shortCircuitReads();
+  }
+
   private static void checkOwned(VolumeDevice device, VolumeLock lock) throws PfsException {
     if (device.readOnly()) {
       throw new PfsException(Errno.EROFS, "the device is read-only");

@@ -13,6 +13,7 @@ import java.lang.foreign.ValueLayout;
  */
 final class DeviceCalls {
   private static final int O_RDWR_CLOEXEC = 2 | 0x80000;
+  private static final int O_RDONLY_NOATIME_CLOEXEC = 0x40000 | 0x80000;
   private static final int KEEP_SIZE_AND_PUNCH_HOLE = 1 | 2;
   private static final int EFD_CLOEXEC = 0x80000;
   private static final int STATX_BLOCKS = 0x400;
@@ -40,6 +41,10 @@ final class DeviceCalls {
 
   static int openDirect(String path) {
     return open(path, O_RDWR_CLOEXEC | directFlag());
+  }
+
+  static int openDirectForReading(String path) {
+    return open(path, O_RDONLY_NOATIME_CLOEXEC | directFlag());
   }
 
   static int open(String path) {

@@ -9,7 +9,7 @@ import java.lang.invoke.VarHandle;
 
 /**
  * One io_uring: its file descriptor and the memory that it shares with the kernel. See
- * io_uring_setup(2) for the layout. Confined to one thread.
+ * io_uring_setup(2) for the layout. One thread at a time.
  */
 final class RingMemory {
   private static final int SETUP_CQSIZE = 1 << 3;
@@ -61,8 +61,17 @@ final class RingMemory {
   private int tail;
 
   RingMemory(int entries, int completions) throws IOException {
+    this(entries, completions, MODERN);
+  }
+
+  /** A ring for one request, which threads may use in turn. */
+  static RingMemory forAnyThread() throws IOException {
+    return new RingMemory(1, 2, PLAIN);
+  }
+
+  private RingMemory(int entries, int completions, int flags) throws IOException {
     MemorySegment parameters = arena.allocate(PARAMETER_BYTES, 8);
-    int made = setup(entries, completions, MODERN, parameters);
+    int made = setup(entries, completions, flags, parameters);
     if (made == -SystemError.EINVAL) {
       made = setup(entries, completions, PLAIN, parameters);
     }

@@ -1,6 +1,6 @@
 package io.polarj.server.monitor;
 
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.volume.PfsVolume;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Link;
 import io.polarj.sql.protocol.MySqlServer;
@@ -22,14 +22,14 @@ public final class MonitorService {
 
   private final EventLoop loop;
   private final Supplier<Optional<MySqlServer>> server;
-  private final Supplier<Optional<FileSystem>> volume;
+  private final Supplier<Optional<PfsVolume>> volume;
   private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
   /** {@code volume} supplies the mount while this node is the writer. */
   public MonitorService(
       EventLoop loop,
       Supplier<Optional<MySqlServer>> server,
-      Supplier<Optional<FileSystem>> volume) {
+      Supplier<Optional<PfsVolume>> volume) {
     this.volume = volume;
     this.loop = loop;
     this.server = server;

@@ -1,7 +1,7 @@
 package io.polarj.server.monitor;
 
-import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.SpaceStat;
+import io.polarj.pfs.volume.PfsVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,7 @@ public final class Resources {
   public static final String RESIDENT_BYTES = "Polarj_process_resident_bytes";
   public static final String VOLUME_BYTES = "Polarj_volume_bytes";
   public static final String VOLUME_USED_BYTES = "Polarj_volume_used_bytes";
+  private static final String SHORT_CIRCUIT_READS = "Polarj_short_circuit_reads";
 
   private static final Logger LOG = LoggerFactory.getLogger(Resources.class);
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
@@ -27,7 +28,7 @@ public final class Resources {
   private Resources() {}
 
   /** Only the volume's writer reports the volume. */
-  static Map<String, Long> read(Optional<FileSystem> volume) throws IOException {
+  static Map<String, Long> read(Optional<PfsVolume> volume) throws IOException {
     Map<String, Long> values = new HashMap<>();
     ProcessHandle.current()
         .info()
@@ -39,6 +40,7 @@ public final class Resources {
     }
     try {
       if (volume.isPresent()) {
+        values.put(SHORT_CIRCUIT_READS, volume.get().shortCircuitReads());
         SpaceStat space = volume.get().space();
         values.put(VOLUME_BYTES, space.totalBytes());
         values.put(VOLUME_USED_BYTES, space.totalBytes() - space.freeBytes());

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.engine.api.LogPosition;
-import io.polarj.pfs.file.FileSystem;
+import io.polarj.pfs.volume.PfsVolume;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -23,6 +23,7 @@ import io.polarj.server.monitor.MonitorService;
 import io.polarj.server.proxy.ProxyRole;
 import io.polarj.server.role.Await;
 import io.polarj.server.role.Reporter;
+import io.polarj.server.role.ShortCircuit;
 import io.polarj.server.role.VolumeAccess;
 import io.polarj.server.route.ClientAcceptor;
 import io.polarj.server.route.Endpoint;
@@ -203,7 +204,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         .or(() -> Optional.ofNullable(replica.server()));
   }
 
-  private Optional<FileSystem> writtenVolume() {
+  private Optional<PfsVolume> writtenVolume() {
     return Optional.ofNullable(term).map(now -> now.access().fileSystem());
   }
 
@@ -257,7 +258,13 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private void beginTerm(PrimaryLease lease) {
     VolumeAccess access =
         VolumeAccess.readWrite(
-            name, node.cluster(), node.networks(), node.loop(), node.settings(), granted);
+            name,
+            node.cluster(),
+            node.networks(),
+            node.loop(),
+            node.settings(),
+            granted,
+            ShortCircuit.forWriter(node.dataDirectory(), node.cluster(), node.settings()));
     granted = null;
     times.ended("mount");
     try {

@@ -6,10 +6,12 @@ import io.polarj.engine.logservice.LogExport;
 import io.polarj.engine.logservice.LogStorage;
 import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.mount.FileNews;
 import io.polarj.pfs.polarswitch.FencedDevice;
 import io.polarj.pfs.polarswitch.PolarCtrlFence;
 import io.polarj.pfs.polarswitch.VolumeOpener;
+import io.polarj.pfs.shortcircuit.ShortCircuitDevice;
 import io.polarj.pfs.volume.Mkfs;
 import io.polarj.pfs.volume.MkfsOptions;
 import io.polarj.pfs.volume.PfsVolume;
@@ -59,6 +61,10 @@ public final class VolumeAccess implements AutoCloseable {
   private final VolumeInfo volume;
   private final WriterLease lease;
   private final FencedDevice device;
+
+  /** The device under the mount: {@code device}, or one that adds short-circuit reads to it. */
+  private final VolumeDevice mounted;
+
   private final PfsVolume mount;
   private final ClusterIdentity cluster;
   private LogStorage logStorage;
@@ -73,6 +79,7 @@ public final class VolumeAccess implements AutoCloseable {
       VolumeInfo volume,
       WriterLease lease,
       FencedDevice device,
+      VolumeDevice mounted,
       PfsVolume mount,
       ClusterIdentity cluster) {
     this.cluster = cluster;
@@ -83,6 +90,7 @@ public final class VolumeAccess implements AutoCloseable {
     this.volume = volume;
     this.lease = lease;
     this.device = device;
+    this.mounted = mounted;
     this.mount = mount;
   }
 
@@ -96,7 +104,8 @@ public final class VolumeAccess implements AutoCloseable {
         shared,
         client -> find(client, cluster),
         (_, _, _) -> null,
-        () -> {});
+        () -> {},
+        Optional.empty());
   }
 
   /**
@@ -121,7 +130,8 @@ public final class VolumeAccess implements AutoCloseable {
                     "becoming the writer of volume " + volume.name(),
                     WriterLease.acquire(loop, client, volume.id(), name, true, onLost),
                     LIMIT),
-            onLost)
+            onLost,
+            Optional.empty())
         .growing(settings);
   }
 
@@ -132,7 +142,8 @@ public final class VolumeAccess implements AutoCloseable {
       Networks networks,
       ThreadLoop loop,
       Settings settings,
-      WriterLease lease) {
+      WriterLease lease,
+      Optional<ShortCircuitDevice.Options> shortCircuit) {
     return open(
             name,
             cluster,
@@ -140,7 +151,8 @@ public final class VolumeAccess implements AutoCloseable {
             loop,
             client -> find(client, cluster),
             (_, _, _) -> lease,
-            () -> {})
+            () -> {},
+            shortCircuit)
         .growing(settings);
   }
 
@@ -173,7 +185,8 @@ public final class VolumeAccess implements AutoCloseable {
       ThreadLoop shared,
       Function<PolarCtrlClient, VolumeInfo> lookup,
       LeaseSource leases,
-      Runnable onLost) {
+      Runnable onLost,
+      Optional<ShortCircuitDevice.Options> shortCircuit) {
     ThreadLoop loop = shared == null ? networks.startLoop("polarswitch-" + name) : shared;
     Network network = networks.forNode(loop);
     PolarCtrlClient client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
@@ -193,13 +206,21 @@ public final class VolumeAccess implements AutoCloseable {
             RANDOM.nextLong(),
             SystemClock.INSTANCE.wallMillis());
       }
-      PfsVolume mount =
-          writer
-              ? mountReadWrite(name, loop, client, volume, device, lease, onLost)
-              : PfsVolume.mountReadOnly(device, SystemClock.INSTANCE);
+      VolumeDevice mounted =
+          shortCircuit.isEmpty()
+              ? device
+              : new ShortCircuitDevice(device, volume, loop, network, shortCircuit.get());
+      PfsVolume mount;
+      if (writer) {
+        VolumeLock lock = lock(name, loop, client, volume, device, lease, onLost);
+        mount = PfsVolume.mountReadWrite(mounted, lock, SystemClock.INSTANCE);
+        FileNews.publishChanges(mount, loop, client, volume.id());
+      } else {
+        mount = PfsVolume.mountReadOnly(mounted, SystemClock.INSTANCE);
+      }
       device.waitForStorage();
       return new VolumeAccess(
-          loop, shared == null, network, client, volume, lease, device, mount, cluster);
+          loop, shared == null, network, client, volume, lease, device, mounted, mount, cluster);
     } catch (IOException | StartException e) {
       if (device != null) {
         device.close();
@@ -218,7 +239,7 @@ public final class VolumeAccess implements AutoCloseable {
    * Does not wait for the previous lock holder's lease: only this process has the new epoch, so a
    * writer with an older one is already fenced.
    */
-  private static PfsVolume mountReadWrite(
+  private static VolumeLock lock(
       String name,
       ThreadLoop loop,
       PolarCtrlClient client,
@@ -227,17 +248,13 @@ public final class VolumeAccess implements AutoCloseable {
       WriterLease lease,
       Runnable onLost)
       throws IOException {
-    VolumeLock lock =
-        VolumeLocks.acquire(
-            device,
-            loop,
-            PolarCtrlFence.granted(loop, client, device, volume, name, lease, onLost),
-            LockRequest.withNewEpoch(
-                new HostIdentity(VolumeLocks.CLUSTER_HOST, name), LockSettings.DEFAULT),
-            new RandomStream(RANDOM.nextLong()));
-    PfsVolume mount = PfsVolume.mountReadWrite(device, lock, SystemClock.INSTANCE);
-    FileNews.publishChanges(mount, loop, client, volume.id());
-    return mount;
+    return VolumeLocks.acquire(
+        device,
+        loop,
+        PolarCtrlFence.granted(loop, client, device, volume, name, lease, onLost),
+        LockRequest.withNewEpoch(
+            new HostIdentity(VolumeLocks.CLUSTER_HOST, name), LockSettings.DEFAULT),
+        new RandomStream(RANDOM.nextLong()));
   }
 
   /** Opens the device. {@code lease} is the writer's lease, or null for read-only access. */
@@ -349,7 +366,7 @@ public final class VolumeAccess implements AutoCloseable {
    */
   public void allowFormats(FormatLevel level) {
     if (!cluster.isBranch()) {
-      device.allowFormats(level);
+      mounted.allowFormats(level);
     }
   }
 

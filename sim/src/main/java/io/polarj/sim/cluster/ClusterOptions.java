@@ -49,7 +49,9 @@ public record ClusterOptions(
     /** Clients pause for so long that the groups quiesce, and faults hit them in that state. */
     IDLE,
     /** A single writer changes some sectors of 16 KiB pages, and sends them as patches. */
-    PAGES
+    PAGES,
+    /** A single writer reads the ChunkServers' disks directly when it can. */
+    SHORT_CIRCUIT
   }
 
   public boolean has(Trait trait) {

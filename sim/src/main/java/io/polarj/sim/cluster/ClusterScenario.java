@@ -1,5 +1,6 @@
 package io.polarj.sim.cluster;
 
+import io.polarj.pfs.shortcircuit.ShortCircuitDevice;
 import io.polarj.platform.loop.Probe;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
@@ -13,6 +14,7 @@ import io.polarj.polarctrl.protocol.CtrlCodec;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.sim.cluster.ClusterOptions.Trait;
 import io.polarj.sim.fault.Completions;
+import io.polarj.sim.fault.EnabledBugs;
 import io.polarj.sim.fault.Nemesis;
 import io.polarj.sim.fault.RunTrace;
 import io.polarj.sim.history.Operation;
@@ -552,11 +554,23 @@ public final class ClusterScenario {
               history,
               violations::add,
               options);
+      if (options.has(Trait.SHORT_CIRCUIT)) {
+        mount.shortCircuit(localDisks(random.split("disks" + id)), () -> epoch < newestEpoch);
+      }
       added.add(mount);
       mount.start(volume);
     }
     mounts.addAll(added);
     return added;
+  }
+
+  /** One disk or several, and tables that are often too small for the volume. */
+  private ShortCircuitDevice.Options localDisks(RandomStream rng) {
+    return new ShortCircuitDevice.Options(
+        nodes.stream().skip(rng.nextInt(REPLICAS)).map(ServerNode::localDisk).toList(),
+        (1L + rng.nextInt(CHUNKS * CHUNK_BLOCKS)) * DiskGeometry.BLOCK_BYTES,
+        rng,
+        new EnabledBugs(options.injectedBugs()));
   }
 
   // ---- time

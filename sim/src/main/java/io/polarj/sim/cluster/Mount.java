@@ -1,12 +1,15 @@
 package io.polarj.sim.cluster;
 
+import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.SectorSet;
 import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.pfs.polarswitch.SwitchSettings;
+import io.polarj.pfs.shortcircuit.ShortCircuitDevice;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.platform.loop.Probe;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimFabric;
@@ -27,6 +30,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -63,7 +67,9 @@ final class Mount {
   private final List<Request> open = new ArrayList<>();
   private final int depth;
   private long thinkNanos;
-  private PolarSwitch device;
+  private VolumeDevice device;
+  private ShortCircuitDevice.Options localDisks;
+  private BooleanSupplier deposed;
   private long sequence;
   private int refused;
   private int served;
@@ -77,6 +83,10 @@ final class Mount {
           ? firstSector + random.nextInt(Math.max(1, sectors - count + 1))
           : random.nextInt(volumeSectors - count + 1);
     }
+  }
+
+  enum Event implements Probe {
+    SHORT_CIRCUIT_READ
   }
 
   private enum Kind {
@@ -134,13 +144,22 @@ final class Mount {
         (5_000_000L + random.nextLong(40_000_000L)) * (options.has(Trait.IDLE) ? IDLE_FACTOR : 1);
   }
 
+  /** Call it before the start. A deposed writer's short-circuit reads guarantee nothing. */
+  void shortCircuit(ShortCircuitDevice.Options options, BooleanSupplier isDeposed) {
+    localDisks = options;
+    deposed = isDeposed;
+  }
+
   void start(VolumeInfo volume) {
     Completions.whenDone(
         loop,
         PolarSwitch.open(loop, network, polarCtrl::routes, volume, epoch, id, SETTINGS),
         (opened, error) -> {
           if (error == null) {
-            device = opened;
+            device =
+                localDisks == null
+                    ? opened
+                    : new ShortCircuitDevice(opened, volume, loop, network, localDisks);
             device.allowFormats(FormatLevel.NEWEST);
             loop.execute(this::think);
           } else if (!stopped) {
@@ -234,9 +253,20 @@ final class Mount {
     long offset = (long) first * SECTOR;
     IoCallback done = error -> ended(request, error);
     switch (kind) {
-      case READ -> device.read(offset, request.memory, done);
+      case READ -> read(offset, request.memory, done);
       case WRITE -> device.write(offset, request.memory, SectorSet.of(unchanged), done);
       case DISCARD -> device.discard(offset, (long) count * SECTOR, done);
+    }
+  }
+
+  private void read(long offset, MemorySegment target, IoCallback done) {
+    if (device instanceof ShortCircuitDevice local
+        && !deposed.getAsBoolean()
+        && local.readLocally(offset, target)) {
+      loop.reached(Event.SHORT_CIRCUIT_READ);
+      loop.execute(() -> done.completed(null));
+    } else {
+      device.read(offset, target, done);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.polarj.sim.cluster;
 
+import io.polarj.pfs.shortcircuit.LocalDisk;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimFabric;
@@ -14,6 +15,7 @@ import io.polarj.storage.raft.replica.RaftReplica;
 import io.polarj.storage.store.Disk;
 import io.polarj.storage.store.DiskFormatter;
 import io.polarj.storage.store.DiskReplica;
+import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -68,6 +70,17 @@ final class ServerNode implements SimHost.Program {
 
   SimHost host() {
     return host;
+  }
+
+  /** The disk as a client on the same host sees it, even while the node is down. */
+  LocalDisk localDisk() {
+    return new LocalDisk(
+        address(id),
+        (offset, target) -> {
+          target.copyFrom(
+              MemorySegment.ofArray(host.image().peek(offset, (int) target.byteSize())));
+          return true;
+        });
   }
 
   /** Returns the number of flipped bits and stray writes. */

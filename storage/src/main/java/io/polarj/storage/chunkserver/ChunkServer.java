@@ -11,12 +11,14 @@ import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.disk.DiskMeter;
 import io.polarj.storage.disk.MeteredDevice;
 import io.polarj.storage.disk.Outcome;
+import io.polarj.storage.protocol.BlockOffsets;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.GrowDisk;
 import io.polarj.storage.protocol.GrowDiskReply;
+import io.polarj.storage.protocol.LocateBlocks;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
 import io.polarj.storage.protocol.NodeMetrics;
@@ -39,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -358,6 +361,7 @@ public final class ChunkServer {
         }
       }
       case GrowDisk request -> grow(from, request);
+      case LocateBlocks request -> from.send(new BlockOffsets(request, locate(request)));
       case ScrubDisk order -> {
         if (order.node() == config.node()) {
           scrubber.hurry();
@@ -396,6 +400,19 @@ public final class ChunkServer {
       }
       group.replica().onMessage(message);
     }
+  }
+
+  private long[] locate(LocateBlocks request) {
+    scrubber.clientActiveFor(BlockOffsets.LIFETIME_NANOS); // its reads are invisible here
+    DiskReplica replica = disk.replica(request.chunk());
+    DiskState state = diskState();
+    if (replica == null || (state != DiskState.HEALTHY && state != DiskState.FULL)) {
+      return new long[0];
+    }
+    return IntStream.range(request.firstBlock(), replica.blocks().blockCount())
+        .limit(LocateBlocks.BLOCKS)
+        .mapToLong(replica.blocks()::placeOf)
+        .toArray();
   }
 
   private void grow(Link from, GrowDisk request) {

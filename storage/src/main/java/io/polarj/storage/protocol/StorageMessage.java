@@ -10,6 +10,8 @@ public sealed interface StorageMessage extends Message
         DiscardRequest,
         ReadRequest,
         ReadReply,
+        LocateBlocks,
+        BlockOffsets,
         CreateChunk,
         DeleteChunk,
         FenceEpoch,

@@ -67,5 +67,7 @@ public enum InjectedBug {
   /** A write overwrites the content of a snapshot. */
   SKIP_COPY_ON_WRITE,
   /** A clone starts while its base data is durable only in the log. */
-  CLONE_BEFORE_DURABLE
+  CLONE_BEFORE_DURABLE,
+  /** A short-circuit read accepts whatever the local disk has. */
+  TRUST_LOCAL_COPY
 }

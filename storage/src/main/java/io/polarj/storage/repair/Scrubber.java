@@ -31,6 +31,7 @@ public final class Scrubber {
   private int block;
   private boolean reading;
   private boolean busy;
+  private long busyUntilNanos;
   private boolean closed;
   private boolean betweenPasses;
   private boolean sleeping;
@@ -47,6 +48,7 @@ public final class Scrubber {
   public Scrubber(ScrubSettings settings, EventLoop loop, Repairs repairs) {
     this.settings = settings;
     this.loop = loop;
+    this.busyUntilNanos = loop.clock().nanoTime();
     this.repairs = repairs;
     this.comparison = repairs.comparison();
   }
@@ -87,6 +89,12 @@ public final class Scrubber {
   /** Records a client request, or a write that this node receives as a follower. */
   public void clientActive() {
     busy = true;
+  }
+
+  /** Records that a client may be reading the disk directly for that long. */
+  public void clientActiveFor(long nanos) {
+    busy = true;
+    busyUntilNanos = loop.clock().nanoTime() + nanos;
   }
 
   /** Complete passes over the disk since the start. */
@@ -137,7 +145,7 @@ public final class Scrubber {
         (double) settings.bytesPerSecondFor(passBlocks * DiskGeometry.BLOCK_BYTES)
             / DiskGeometry.BLOCK_BYTES;
     double rate = busy && !hurried ? Math.min(limit, neededRate(now)) : limit;
-    busy = false;
+    busy &= now - busyUntilNanos < 0;
     chunksThisTick = 0;
     double perTick = Math.max(1, limit * TICK_NANOS / SECOND_NANOS);
     budget = Math.min(perTick, budget + rate * (now - lastTickNanos) / SECOND_NANOS);

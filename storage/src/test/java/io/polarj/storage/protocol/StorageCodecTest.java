@@ -77,6 +77,8 @@ class StorageCodecTest {
           new WriteReply(CHUNK, 11, 12, Status.STALE_EPOCH, 2, 5, "deposed"),
           new DiscardRequest(CHUNK, 4, 11, 12, 10, 65536, 131072, 0),
           new ReadRequest(CHUNK, 13, 4096, 16384),
+          new LocateBlocks(CHUNK, 1024),
+          new BlockOffsets(new LocateBlocks(CHUNK, 1024), new long[] {-1, 1L << 40}),
           new ReadReply(CHUNK, 13, Status.OK, 0, new byte[] {9}, "", 0),
           new CreateChunk(14, CHUNK, 1 << 26, 1, List.of(MEMBER)),
           new CreateChunk(

@@ -21,6 +21,7 @@ import io.polarj.platform.net.MessageCodec;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.storage.protocol.AcceptLoss;
+import io.polarj.storage.protocol.BlockOffsets;
 import io.polarj.storage.protocol.ChangeMembers;
 import io.polarj.storage.protocol.ChangeSnapshots;
 import io.polarj.storage.protocol.ControlReply;
@@ -31,6 +32,7 @@ import io.polarj.storage.protocol.DiscardRequest;
 import io.polarj.storage.protocol.FenceEpoch;
 import io.polarj.storage.protocol.GrowDisk;
 import io.polarj.storage.protocol.GrowDiskReply;
+import io.polarj.storage.protocol.LocateBlocks;
 import io.polarj.storage.protocol.MergeSurvivors;
 import io.polarj.storage.protocol.NameSnapshots;
 import io.polarj.storage.protocol.NodeHeartbeat;
@@ -44,6 +46,7 @@ import io.polarj.storage.protocol.TransferLeadership;
 import io.polarj.storage.protocol.WriteFromMemory;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
+import java.util.Arrays;
 
 /**
  * Encodes the ChunkServer's client and control protocol, with type IDs from 0x0100. Fields are
@@ -75,6 +78,8 @@ public final class StorageCodec implements MessageCodec {
   private static final int PATCH_REQUEST = TYPE_BASE + 40;
   private static final int GROW_DISK = TYPE_BASE + 48;
   private static final int GROW_DISK_REPLY = TYPE_BASE + 49;
+  private static final int LOCATE_BLOCKS = TYPE_BASE + 50;
+  private static final int BLOCK_OFFSETS = TYPE_BASE + 51;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -130,6 +135,17 @@ public final class StorageCodec implements MessageCodec {
         putText(out, m.message());
         out.putInt(m.snapshot());
         yield READ_REPLY;
+      }
+      case LocateBlocks m -> {
+        putChunk(out, m.chunk());
+        out.putInt(m.firstBlock());
+        yield LOCATE_BLOCKS;
+      }
+      case BlockOffsets m -> {
+        putChunk(out, m.request().chunk());
+        out.putInt(m.request().firstBlock()).putInt(m.offsets().length);
+        Arrays.stream(m.offsets()).forEach(out::putLong);
+        yield BLOCK_OFFSETS;
       }
       case CreateChunk m -> {
         out.putLong(m.requestId());
@@ -241,6 +257,13 @@ public final class StorageCodec implements MessageCodec {
     return message;
   }
 
+  private static long[] offsets(MessageReader in) {
+    int count = StorageFields.limited(in.getCount(Long.BYTES), LocateBlocks.BLOCKS, "offsets");
+    long[] offsets = new long[count];
+    Arrays.setAll(offsets, _ -> in.getLong());
+    return offsets;
+  }
+
   private static Message decodeBody(int typeId, MessageReader in) {
     return switch (typeId) {
       case WRITE_REQUEST, PATCH_REQUEST ->
@@ -285,6 +308,8 @@ public final class StorageCodec implements MessageCodec {
               payload(in, StorageLimits.MAX_READ_BYTES),
               text(in),
               newestSnapshot(in));
+      case LOCATE_BLOCKS -> new LocateBlocks(chunk(in), in.getInt());
+      case BLOCK_OFFSETS -> new BlockOffsets(new LocateBlocks(chunk(in), in.getInt()), offsets(in));
       case CREATE_CHUNK ->
           new CreateChunk(
               in.getLong(),
