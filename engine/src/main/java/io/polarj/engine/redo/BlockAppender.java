@@ -157,6 +157,7 @@ final class BlockAppender implements LogAppender {
       staged += count;
     }
     buffer.take(end);
+    files.writing(RedoFormat.lsn(end));
   }
 
   private void seal(long block, int used) {

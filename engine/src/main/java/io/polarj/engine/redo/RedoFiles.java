@@ -41,7 +41,6 @@ public final class RedoFiles implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("redo-(\\d{12})");
   private static final Pattern SPARE = Pattern.compile("spare-\\d{12}");
   private static final int SPARES = 4;
-  private static final int ZERO_BYTES = 1 << 20;
   private static final Set<OpenMode> CREATING =
       Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE);
 
@@ -52,6 +51,7 @@ public final class RedoFiles implements AutoCloseable {
   private final OutOfSpaceState outOfSpaceState = new OutOfSpaceState();
   private PolarFile current;
   private long currentNumber = -1;
+  private volatile long writtenLsn;
   // Guarded by this.
   private long requested;
   private volatile long ready; // Also read without the lock.
@@ -126,6 +126,11 @@ public final class RedoFiles implements AutoCloseable {
   /** Like {@link #writable}, but returns null instead of opening the file. */
   PolarFile ifOpen(long number) {
     return currentNumber == number ? current : null;
+  }
+
+  /** Records how far the writer has come. */
+  void writing(long lsn) {
+    writtenLsn = lsn;
   }
 
   /**
@@ -242,7 +247,7 @@ public final class RedoFiles implements AutoCloseable {
   private boolean prepare(long number) throws IOException {
     String path = RedoFormat.fileName(number);
     if (!fileSystem.exists(path) || fileSystem.stat(path).size() < fileBytes) {
-      if (spares().isEmpty() && !createSpare(RedoFormat.spareName(number))) {
+      if (spares().isEmpty() && !createSpare(number)) {
         return false;
       }
       fileSystem.rename(RedoFormat.path(spares().getFirst().name()), path);
@@ -251,9 +256,10 @@ public final class RedoFiles implements AutoCloseable {
     return true;
   }
 
-  private boolean createSpare(String path) throws IOException {
+  private boolean createSpare(long number) throws IOException {
+    String path = RedoFormat.spareName(number);
     try {
-      createZeroFilled(path);
+      createZeroFilled(path, number);
       return true;
     } catch (IOException e) {
       if (!outOfSpaceState.recordIfRetryable(WriteKind.NEXT_REDO_FILE, e)) {
@@ -266,7 +272,7 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
-  private void createZeroFilled(String path) throws IOException {
+  private void createZeroFilled(String path, long number) throws IOException {
     try (PolarFile file = fileSystem.open(path, CREATING)) {
       long from = file.size();
       if (from >= fileBytes) {
@@ -274,9 +280,14 @@ public final class RedoFiles implements AutoCloseable {
       }
       file.allocateKeepingSize(0, fileBytes); // The size records how far it is zero-filled.
       try (Arena arena = Arena.ofConfined()) {
-        MemorySegment zeros = arena.allocate(ZERO_BYTES, RedoFormat.BLOCK_BYTES);
+        MemorySegment zeros = arena.allocate(FillPace.FULL_SPEED.bytes(), RedoFormat.BLOCK_BYTES);
+        FillPace pace = new FillPace((number - 1) * fileBytes, writtenLsn);
         for (long at = from; at < fileBytes; ) {
-          long step = Math.min(fileBytes - at, ZERO_BYTES - at % RedoFormat.BLOCK_BYTES);
+          FillPace.Step next = pace.next(at, writtenLsn);
+          if (next.pauseMillis() > 0) {
+            pause(next.pauseMillis());
+          }
+          long step = Math.min(fileBytes - at, next.bytes() - at % RedoFormat.BLOCK_BYTES);
           file.write(at, zeros.asSlice(0, step));
           at += step;
         }
