@@ -272,6 +272,7 @@ final class CtrlMetrics implements AutoCloseable {
   private void events(List<NodeView> nodes) {
     List<Row<?>> events = new ArrayList<>();
     List<Row<?>> written = new ArrayList<>();
+    List<Row<?>> requests = new ArrayList<>();
     for (NodeView node : nodes) {
       Map<String, Long> counters = new TreeMap<>(node.metrics().events());
       for (DiskArea area : DiskArea.values()) {
@@ -279,12 +280,17 @@ final class CtrlMetrics implements AutoCloseable {
         if (bytes != null) {
           written.add(Row.of(place(node).and("area", area.label()), bytes));
         }
+        Long count = counters.remove(area.requestCounter());
+        if (count != null) {
+          requests.add(Row.of(place(node).and("area", area.label()), count));
+        }
       }
       counters.forEach(
           (event, count) -> events.add(Row.of(place(node).and("event", event), count)));
     }
     register("polarj.node.events", "occurrences of the event since the server started", events);
     register("polarj.disk.written.bytes", "bytes written since the server started", written);
+    register("polarj.disk.write.requests", "writes since the server started", requests);
   }
 
   private void perNode(

@@ -4,6 +4,7 @@ import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.disk.WriteCount;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -53,7 +54,7 @@ public final class DirtySectors {
   private int inFlight;
   private int sectors;
   private long drains;
-  private long writtenBytes;
+  private final WriteCount writes = new WriteCount();
   private int undrained;
   private Runnable drained;
   private boolean failed;
@@ -80,8 +81,8 @@ public final class DirtySectors {
     return (long) sectors * SECTOR_BYTES;
   }
 
-  public long writtenBytes() {
-    return writtenBytes;
+  public WriteCount writes() {
+    return writes;
   }
 
   void put(int block, int sector, byte[] payload, int at) {
@@ -255,7 +256,7 @@ public final class DirtySectors {
       }
     }
     inFlight++;
-    writtenBytes += (long) Integer.bitCount(block.writing) * SECTOR_BYTES;
+    writes.add(runs.size(), (long) Integer.bitCount(block.writing) * SECTOR_BYTES);
     block.runs = runs.size();
     for (int[] run : runs) {
       int from = run[0] * SECTOR_BYTES;

@@ -260,7 +260,8 @@ public final class ChunkServer {
     Repairs.Totals health = repairs.total();
     Map<String, Long> counters = new TreeMap<>(loop.events());
     for (DiskArea area : DiskArea.values()) {
-      counters.put(area.counter(), disk.writtenBytes(area));
+      counters.put(area.counter(), disk.writes(area).bytes());
+      counters.put(area.requestCounter(), disk.writes(area).requests());
     }
     return new NodeMetrics(
         meter.reads(),

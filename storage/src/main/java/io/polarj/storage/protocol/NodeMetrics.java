@@ -20,8 +20,8 @@ import java.util.TreeMap;
  * @param openDamage sectors and log entries that are currently damaged
  * @param divergentBlocks blocks that differ from another member's although both are intact
  * @param events counts of rare events, such as elections and full copies, keyed by the lower-case
- *     names of this module's {@link io.polarj.platform.loop.Probe}s, and the bytes written to each
- *     {@link DiskArea}
+ *     names of this module's {@link io.polarj.platform.loop.Probe}s, and the writes to each {@link
+ *     DiskArea}
  */
 public record NodeMetrics(
     long reads,

@@ -12,6 +12,7 @@ import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
+import io.polarj.storage.disk.WriteCount;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.GroupMember;
@@ -210,11 +211,11 @@ public final class Disk {
     return wal.session();
   }
 
-  public long writtenBytes(DiskArea area) {
+  public WriteCount writes(DiskArea area) {
     return switch (area) {
-      case WAL -> wal().writtenBytes();
-      case BLOCKS -> dirty.writtenBytes();
-      case CHECKPOINTS -> checkpointer.writtenBytes();
+      case WAL -> wal().writes();
+      case BLOCKS -> dirty.writes();
+      case CHECKPOINTS -> checkpointer.writes();
     };
   }
 

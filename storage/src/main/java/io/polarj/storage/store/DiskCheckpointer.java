@@ -2,6 +2,7 @@ package io.polarj.storage.store;
 
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.disk.WriteCount;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.log.LogEntry;
 import io.polarj.storage.wal.Wal;
@@ -41,7 +42,7 @@ final class DiskCheckpointer {
   private long lastEnd;
   private long lastLive;
   private long completed;
-  private long writtenBytes;
+  private final WriteCount writes = new WriteCount();
   private boolean running;
   private long begunNanos;
   private boolean moving;
@@ -54,8 +55,8 @@ final class DiskCheckpointer {
     this.lastEnd = disk.wal().tail();
   }
 
-  long writtenBytes() {
-    return writtenBytes;
+  WriteCount writes() {
+    return writes;
   }
 
   boolean running() {
@@ -193,7 +194,7 @@ final class DiskCheckpointer {
       disk.fail(e);
       return;
     }
-    writtenBytes += (long) pages.cardinality() * DiskGeometry.PAGE_BYTES;
+    writes.add(pages.cardinality(), (long) pages.cardinality() * DiskGeometry.PAGE_BYTES);
     long cutAt = replayFrom;
     Runnable write = () -> writeImage(length, cutAt, retired);
     boolean injected = disk.bugs.injects(InjectedBug.CHECKPOINT_BEFORE_FLUSH);
@@ -226,12 +227,12 @@ final class DiskCheckpointer {
 
   private void writeImage(int length, long cutAt, int[] retired) {
     if (disk.failure() == null) {
-      writtenBytes +=
-          image.write(
-              disk.device,
-              generation,
-              length,
-              error -> afterwards(error, () -> flush(() -> finished(cutAt, retired))));
+      image.write(
+          disk.device,
+          generation,
+          length,
+          writes,
+          error -> afterwards(error, () -> flush(() -> finished(cutAt, retired))));
     }
   }
 

@@ -7,6 +7,7 @@ import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.disk.SuperblockStore;
 import io.polarj.storage.disk.WalHeader;
+import io.polarj.storage.disk.WriteCount;
 import java.io.IOException;
 
 /**
@@ -121,6 +122,7 @@ public final class DiskFormatter {
           device,
           first.generation(),
           first.encode(superblock.diskId(), image),
+          new WriteCount(),
           error -> {
             if (error != null) {
               done.completed(null, error);

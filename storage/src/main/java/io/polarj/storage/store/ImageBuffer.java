@@ -5,6 +5,7 @@ import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.memory.LazyMemory;
 import io.polarj.storage.disk.DeviceRange;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.disk.WriteCount;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -75,10 +76,8 @@ final class ImageBuffer {
   /**
    * Brings the first {@code length} bytes of the generation's area up to date, without a flush. The
    * content must not change meanwhile.
-   *
-   * @return the number of bytes being written
    */
-  long write(BlockDevice device, long generation, int length, IoCallback done) {
+  void write(BlockDevice device, long generation, int length, WriteCount count, IoCallback done) {
     BitSet area = stale.get((int) (generation & 1));
     BitSet pages = area.get(0, Math.ceilDiv(length, PAGE_BYTES));
     area.andNot(pages);
@@ -100,6 +99,6 @@ final class ImageBuffer {
               written);
         },
         done);
-    return (long) pages.cardinality() * PAGE_BYTES;
+    count.add(runs.size(), (long) pages.cardinality() * PAGE_BYTES);
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.storage.disk.BufferPool;
 import io.polarj.storage.disk.Outcome;
+import io.polarj.storage.disk.WriteCount;
 import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class Wal {
   private int nextBufferBytes = SMALLEST_BUFFER_BYTES;
 
   private IOException failure;
-  private long writtenBytes;
+  private final WriteCount writes = new WriteCount();
 
   /**
    * Opens the log for appending.
@@ -134,8 +135,8 @@ public final class Wal {
     return session;
   }
 
-  public long writtenBytes() {
-    return writtenBytes;
+  public WriteCount writes() {
+    return writes;
   }
 
   /** Appends a record and returns its position. The callback runs later, never inside this call. */
@@ -286,7 +287,7 @@ public final class Wal {
     inFlight = null;
     durable = batch.start + batch.buffer.limit();
     newestBatch = batch.start;
-    writtenBytes += batch.buffer.limit();
+    writes.add(1, batch.buffer.limit());
     buffers.release(batch.buffer);
     startNext();
     for (IoCallback callback : batch.callbacks) {

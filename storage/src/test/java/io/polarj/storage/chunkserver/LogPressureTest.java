@@ -112,7 +112,7 @@ class LogPressureTest {
     }
     for (int node = 1; node <= NODES; node++) {
       Disk disk = cluster.servers[node].disk();
-      long quarters = disk.writtenBytes(DiskArea.WAL) / (WAL_BYTES / 4);
+      long quarters = disk.writes(DiskArea.WAL).bytes() / (WAL_BYTES / 4);
       assertThat(disk.checkpoints()).isBetween(quarters - 2, quarters + 2);
     }
   }

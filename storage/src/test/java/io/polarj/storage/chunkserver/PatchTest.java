@@ -6,6 +6,7 @@ import static io.polarj.storage.protocol.StorageLimits.SECTOR_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.storage.protocol.DiskArea;
+import io.polarj.storage.protocol.NodeMetrics;
 import io.polarj.storage.protocol.SectorPatch;
 import io.polarj.storage.protocol.Status;
 import java.nio.ByteBuffer;
@@ -40,6 +41,12 @@ class PatchTest {
     assertThat(written(DiskArea.BLOCKS) - blocks).isEqualTo(page.length + 2 * SECTOR_BYTES);
     assertThat(Arrays.stream(DiskArea.values()).mapToLong(this::written).sum())
         .isEqualTo(cluster.servers[1].metrics().writtenBytes());
+    NodeMetrics metrics = cluster.servers[1].metrics();
+    assertThat(
+            Arrays.stream(DiskArea.values())
+                .mapToLong(area -> metrics.events().get(area.requestCounter()))
+                .sum())
+        .isEqualTo(metrics.writes());
   }
 
   @Test

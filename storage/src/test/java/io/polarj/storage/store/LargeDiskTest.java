@@ -53,10 +53,10 @@ final class LargeDiskTest {
     assertThat(device.preallocatedBytes() - empty).isLessThan(3 * MIB * gib);
     sync();
     sync();
-    long before = disk.writtenBytes(DiskArea.CHECKPOINTS);
+    long before = disk.writes(DiskArea.CHECKPOINTS).bytes();
     write(blocks, blocks + 1);
     sync();
-    assertThat(disk.writtenBytes(DiskArea.CHECKPOINTS) - before).isLessThanOrEqualTo(4 * 4096);
+    assertThat(disk.writes(DiskArea.CHECKPOINTS).bytes() - before).isLessThanOrEqualTo(4 * 4096);
 
     long heap = heapOfReopening();
     System.out.printf("%d GiB on a disk of 4 TiB: %d KiB of heap%n", gib, heap >> 10);
