@@ -2,7 +2,7 @@
 # Everything about the storage layer that is measured, in one go of some 20 minutes; run it on a quiet machine.
 #   bench/storage.sh [DIRECTORY [PORT]]     DIRECTORY: on the disk that counts (default: .); ports from PORT on (default: 24300)
 # It prints Markdown tables; part 1 or 2 or ... alone with PARTS="1 2".
-#   Part 3 takes ROUNDS=5, and ONLY='and no others' for the rows that this expression fits.
+#   Part 3 takes ROUNDS=5, and ONLY=reordered for the rows that this expression fits.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 in=${1:-.}

@@ -28,8 +28,8 @@ import org.HdrHistogram.Histogram;
 
 /**
  * Compares ParallelRaft with the same code in strict order, using 4 KiB writes to one chunk with
- * three replicas. The scenarios use one or four connections between servers, and may delay 1 % of
- * the messages by 5 ms, with or without head-of-line blocking.
+ * three replicas. The scenarios delay messages between the servers by 0.5 ms, or stall them for 5
+ * ms, with or without head-of-line blocking.
  *
  * <p>Usage: {@code OrderBench DIRECTORY ROUNDS SECONDS PORT file|uring|memory SCENARIOS}. Port 0
  * replaces TCP with in-process calls, and {@code memory} uses disks without system calls ({@link
@@ -43,7 +43,8 @@ public final class OrderBench {
   private static final long CLUSTER = 5;
   private static final long SPAN_BYTES = 64L << 20;
   private static final int SIZE = 4096;
-  static final int[] DEPTHS = {1, 8, 32};
+  static final int[] DEPTHS = {1, 4, 16, 32};
+  private static final long DELAY_NANOS = 500_000;
   private static final long LATE_NANOS = 5_000_000;
   private static final int IN_PROCESS = 1024;
   private static final long WARM_UP_NANOS = 300_000_000L;
@@ -55,18 +56,16 @@ public final class OrderBench {
 
   static final List<Scenario> SCENARIOS =
       List.of(
-          new Scenario("one connection", new Disturbance(1, 0, 0, false, false)),
-          new Scenario("4 connections", new Disturbance(4, 0, 0, false, false)),
+          new Scenario("no delay", new Disturbance(1, 0, 0, false, false)),
+          new Scenario("all delayed", new Disturbance(1, 1000, DELAY_NANOS, false, false)),
           new Scenario(
-              "one connection, 1 % late and all behind them",
-              new Disturbance(1, 10, LATE_NANOS, false, false)),
+              "half delayed, reordered", new Disturbance(1, 500, DELAY_NANOS, true, false)),
+          new Scenario("1% stall a connection", new Disturbance(1, 10, LATE_NANOS, false, false)),
           new Scenario(
-              "4 connections, 1 % late and all behind them",
-              new Disturbance(4, 10, LATE_NANOS, false, false)),
-          new Scenario("1 % late, and no others", new Disturbance(1, 10, LATE_NANOS, true, false)),
+              "1% stall one of 4 connections", new Disturbance(4, 10, LATE_NANOS, false, false)),
+          new Scenario("1% stall, reordered", new Disturbance(1, 10, LATE_NANOS, true, false)),
           new Scenario(
-              "an entry a message, 1 % late, and no others",
-              new Disturbance(1, 10, LATE_NANOS, true, true)));
+              "1% stall, reordered, unbatched", new Disturbance(1, 10, LATE_NANOS, true, true)));
 
   /** Delays messages between servers, but not those of the client. */
   private record Disturbed(StorageStack.Wiring real, Disturbance disturbance)
