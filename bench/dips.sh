@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# Plots each second of oltp_write_only on a new one-process cluster, beside what may slow it down.
+#   bench/dips.sh DIRECTORY [HOME]
+# HOME is the build to measure, by default this one. DIRECTORY gets seconds.txt and plot.svg. Needs
+# sysbench, curl and gnuplot. Environment, with defaults: ROWS=400000 TIME=300 WARMUP=60 PORT=3406.
+set -euo pipefail
+home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+. "$home/bench/cluster-functions"
+[ $# -ge 1 ] || { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
+directory=$(realpath -m -- "$1") build=$(realpath "${2:-$home}") port=${PORT:-3406}
+data=$directory/data
+mkdir -p "$directory"
+
+load() {
+  sysbench oltp_write_only --mysql-host=127.0.0.1 --mysql-port="$port" --mysql-user=root \
+    --mysql-db=bench --tables=4 --table-size=$((${ROWS:-400000} / 4)) --rand-type=uniform "$@"
+}
+
+# Totals: bytes of files and of disk checkpoints, flushed pages, and ms of GC pauses, JIT and steal.
+counters() {
+  curl -fsS --max-time 30 "http://127.0.0.1:$((port + 181))/metrics" | awk '
+    /^polarj_db_volume_used_bytes/ { used = $2 }
+    /^polarj_disk_written_bytes.*"checkpoints"/ { checkpoints += $NF }
+    /^polarj_db_innodb_buffer_pool_pages_flushed/ { pages += $2 }
+    END { printf "%.0f %.0f %d ", used, checkpoints, pages }'
+  awk '/ Pause / { ms += $NF } END { printf "%d ", ms }' "$data.gc"
+  { cat /proc/"$(<"$data/polarj.pid")"/task/*/stat 2>/dev/null || true; } | # threads may end
+    awk '/ CompilerThre\)/ { ms += 10 * ($15 + $16) } END { printf "%d ", ms }'
+  awk '$1 == "cpu" { print 10 * $9 }' /proc/stat
+}
+
+prepare_caches "$build" "$directory/caches"
+trap 'remove_cluster "$build" "$data"' EXIT
+JAVA_TOOL_OPTIONS="-Xlog:gc:file=$data.gc::filecount=0" \
+  start_cluster "$build" "$directory/caches" "$data" "$port"
+"$build/bin/polarj" sql --data "$data" -e 'CREATE DATABASE bench' >/dev/null
+load --threads=4 prepare >/dev/null
+load --threads=16 --time="${TIME:-300}" --report-interval=1 run |
+  while read -r _ second _ _ _ label rate _; do
+    [ "$label" != tps: ] || echo "${second%s} $rate $(counters)"
+  done |
+  awk 'NR > 1 {
+      printf "%d %d", $1, $2
+      for (i = 3; i <= NF; i++) printf " %.0f", ($i > last[i] ? $i - last[i] : 0)
+      print ""
+    }
+    { split($0, last) }' >"$directory/seconds.txt"
+
+cd "$directory"
+awk -v warmup="${WARMUP:-60}" '$1 > warmup { n++; sum += $2; if (n == 1 || $2 < worst) worst = $2 }
+  END { printf "%.0f per second; the worst second has %.2f of that\n", sum / n, worst * n / sum }' seconds.txt
+gnuplot "$home/bench/dips.gnuplot" >plot.svg
