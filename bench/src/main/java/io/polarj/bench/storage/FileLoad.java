@@ -27,7 +27,7 @@ final class FileLoad {
   record Figure(double perSecond, double median, double p99) {}
 
   @FunctionalInterface
-  private interface Step {
+  interface Step {
     void run(int thread, long number) throws IOException;
   }
 
@@ -82,7 +82,7 @@ final class FileLoad {
   }
 
   /** Checks that each page consists of one repeated byte, as it was written. */
-  private static void verifyPages(MemorySegment read) throws IOException {
+  static void verifyPages(MemorySegment read) throws IOException {
     for (long at = 0; at < read.byteSize(); at += CACHE_LINE) {
       if (read.get(ValueLayout.JAVA_BYTE, at) != read.get(ValueLayout.JAVA_BYTE, at & -PAGE)) {
         throw new IOException("a read returned a page that was never written");
@@ -141,7 +141,8 @@ final class FileLoad {
     return List.of(create, rename, unlink);
   }
 
-  private static Figure run(int threads, long nanos, long maxSteps, Step step) throws IOException {
+  /** Repeats the step on each thread until the time is up, or it has run that often. */
+  static Figure run(int threads, long nanos, long maxSteps, Step step) throws IOException {
     Histogram histogram = new ConcurrentHistogram(3);
     AtomicReference<Exception> failure = new AtomicReference<>();
     long begun = System.nanoTime();

@@ -102,9 +102,9 @@ interface FileTarget {
   }
 
   /**
-   * A host directory, accessed with O_DIRECT. Set {@code synced} if its file system buffers
-   * changes: each write is then followed by fdatasync, and each namespace change by an fsync of the
-   * directory.
+   * A host directory. Set {@code synced} unless its mount caches nothing: files are then opened
+   * with O_DIRECT, each write is followed by fdatasync, and each namespace change by an fsync of
+   * the directory.
    */
   static FileTarget directory(Path root, boolean synced) {
     return new FileTarget() {
@@ -114,7 +114,9 @@ interface FileTarget {
 
       private FileChannel channel(String path, OpenOption... more) throws IOException {
         Set<OpenOption> options = new HashSet<>(Set.of(more));
-        options.add(ExtendedOptions.DIRECT);
+        if (synced) {
+          options.add(ExtendedOptions.DIRECT);
+        }
         return FileChannel.open(at(path), options);
       }
 

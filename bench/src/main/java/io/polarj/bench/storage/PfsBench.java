@@ -38,10 +38,10 @@ import java.util.regex.Pattern;
 /**
  * Measures the overhead of the file system. The same operations run on these targets: the raw
  * volume (three ChunkServers in this JVM), the library, the library through the shared memory of a
- * PolarSwitch daemon, a read-only mount, FUSE, and the host's file system on the same disk with
- * fdatasync. The order of the targets is shuffled for every row and round. The first table has the
- * medians over the rounds. The second has the median overhead of each target over the layer below
- * it, measured in the same round.
+ * PolarSwitch daemon, the library with a primary's short-circuit reads, a read-only mount, FUSE,
+ * and the host's file system on the same disk with fdatasync. The order of the targets is shuffled
+ * for every row and round. The first table has the medians over the rounds. The second has the
+ * median overhead of each target over the layer below it, measured in the same round.
  *
  * <p>Arguments: directory, rounds, milliseconds per measurement, device mode ({@code file} or
  * {@code uring}), and two regular expressions that select rows and targets. To add a target, add a
@@ -92,12 +92,14 @@ public final class PfsBench {
         PfsVolume volume = format(stack.volume(), loop);
         HostSwitch host = new HostSwitch(stack, directory);
         PfsVolume throughDaemon = format(host.volume(), loop);
+        PfsVolume shortCircuit = format(stack.newShortCircuitVolume(3), loop);
         PfsVolume reader = PfsVolume.mountReadOnly(stack.reader(), SystemClock.INSTANCE)) {
       FileLoad library = new FileLoad(FileTarget.library(volume), "bench-library", nanos);
       library.prepare();
       column(CHUNKS, bare(stack.volume(), volume.extents("/bench-library")));
       columns.put("library", library);
       column("library, daemon", FileTarget.library(throughDaemon));
+      column("library, short-circuit", FileTarget.library(shortCircuit));
       String missing = FuseDevice.missing();
       if (missing == null) {
         FuseMount fuse =

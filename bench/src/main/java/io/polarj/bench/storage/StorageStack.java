@@ -2,9 +2,13 @@ package io.polarj.bench.storage;
 
 import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.pfs.polarswitch.SwitchSettings;
+import io.polarj.pfs.shortcircuit.LocalDisk;
+import io.polarj.pfs.shortcircuit.ShortCircuitDevice;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.BlockDevice;
 import io.polarj.platform.disk.BlockDevices;
 import io.polarj.platform.disk.DeviceMode;
+import io.polarj.platform.disk.UringDiskReader;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.InProcessHub;
@@ -18,10 +22,12 @@ import io.polarj.storage.disk.Outcome;
 import io.polarj.storage.disk.Superblock;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.store.DiskFormatter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +53,7 @@ final class StorageStack implements AutoCloseable {
   private final List<ChunkServer> servers = new ArrayList<>();
   private final List<Network> networks = new ArrayList<>();
   private final List<GroupMember> members = new ArrayList<>();
+  private final Path directory;
   private final Wiring wiring;
   private final RaftSettings raft;
   private final int chunks;
@@ -106,6 +113,7 @@ final class StorageStack implements AutoCloseable {
   StorageStack(
       Path directory, Disks disks, Loops apart, int chunks, Wiring wiring, RaftSettings raft)
       throws Exception {
+    this.directory = directory;
     this.chunks = chunks;
     this.wiring = wiring;
     this.raft = raft;
@@ -116,7 +124,7 @@ final class StorageStack implements AutoCloseable {
     ThreadLoop common = apart == Loops.ONE ? clientLoop : ThreadLoop.start("node-1");
     for (int node = 1; node <= NODES; node++) {
       boolean own = apart == Loops.ALL_APART && node > 1;
-      startNode(directory, disks, node, own ? ThreadLoop.start("node-" + node) : common);
+      startNode(disks, node, own ? ThreadLoop.start("node-" + node) : common);
     }
     routes = newVolume(1);
     volume =
@@ -144,6 +152,37 @@ final class StorageStack implements AutoCloseable {
     return layout;
   }
 
+  /** Creates and opens another volume, whose writer reads the first server's disk directly. */
+  ShortCircuitDevice newShortCircuitVolume(long number) throws Exception {
+    FixedRoutes layout = newVolume(number);
+    PolarSwitch storage =
+        PolarSwitch.open(
+                clientLoop,
+                client,
+                layout::routes,
+                layout.info(),
+                1,
+                System.nanoTime() | 1,
+                SwitchSettings.DEFAULT)
+            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    LocalDisk disk =
+        new LocalDisk(wiring.address(1), new UringDiskReader(diskFile(1), Duration.ofSeconds(1)));
+    ShortCircuitDevice device =
+        new ShortCircuitDevice(
+            storage,
+            layout.info(),
+            clientLoop,
+            client,
+            new ShortCircuitDevice.Options(
+                List.of(disk), bytes(), new RandomStream(System.nanoTime()), BugInjector.NONE));
+    device.allowFormats(FormatLevel.NEWEST);
+    return device;
+  }
+
+  private Path diskFile(int node) {
+    return directory.resolve("disk-" + node);
+  }
+
   /** Creates a network for another client. */
   Network network(ThreadLoop loop) {
     return wiring.network(0, loop);
@@ -165,9 +204,9 @@ final class StorageStack implements AutoCloseable {
     return chunks * CHUNK_BYTES;
   }
 
-  private void startNode(Path directory, Disks disks, int node, ThreadLoop loop) throws Exception {
+  private void startNode(Disks disks, int node, ThreadLoop loop) throws Exception {
     loops.add(loop);
-    BlockDevice device = disks.open(directory.resolve("disk-" + node), DEVICE_BYTES, loop);
+    BlockDevice device = disks.open(diskFile(node), DEVICE_BYTES, loop);
     devices.add(device);
     DiskGeometry geometry = DiskGeometry.of(DEVICE_BYTES, WAL_BYTES, (64 << 10) + chunks * 8192L);
     StorageStack.<Superblock>await(
