@@ -59,14 +59,18 @@ public final class UringDiskReader implements DiskReader {
     if (target.byteSize() > MAX_READ_BYTES) {
       throw new IllegalArgumentException("a read of " + target.byteSize() + " bytes");
     }
+    Ring ring = take();
+    if (ring == null) {
+      return false;
+    }
     int fd = DeviceCalls.openDirectForReading(path);
     if (fd < 0) {
       report("open: " + SystemError.message(-fd));
+      release(ring);
       return false;
     }
     try {
-      Ring ring = take();
-      return ring != null && read(ring, fd, offset, target);
+      return read(ring, fd, offset, target);
     } finally {
       DeviceCalls.close(fd);
     }
