@@ -138,7 +138,7 @@ class InterruptionTest {
         "REPLACE(@text, @part, '')",
         "SUBSTRING_INDEX(@text, @part, 1)",
         "SUBSTRING_INDEX(BINARY @text, BINARY @part, -1)",
-        "FIND_IN_SET(@part, REPEAT('a,', 1000000))",
+        "FIND_IN_SET(CONCAT(@ignorable, 'b'), REPEAT('a,', 100000))",
         "BENCHMARK(1e12, 1)",
         "JSON_SEARCH(JSON_ARRAY(@text), 'one', CONCAT('%', @part))",
         "JSON_CONTAINS(CONCAT('[', REPEAT('1,', 200000), '2]'), CONCAT('[', REPEAT('2,', 200000), '2]'))",
@@ -149,6 +149,7 @@ class InterruptionTest {
     db.runAll(
         "CREATE FUNCTION endless() RETURNS INT DETERMINISTIC l: LOOP IF 0 THEN RETURN 1; END IF; END LOOP",
         "SET @text = REPEAT('a', 4000000), @part = CONCAT(REPEAT('a', 2000000), 'b')",
+        "SET @ignorable = REPEAT('\\0', 2000000)",
         "SET max_execution_time = 300");
     assertFails(TIMEOUT, () -> db.run("SELECT " + expression));
   }
