@@ -16,7 +16,7 @@ load() {
     --mysql-db=bench --tables=4 --table-size=$((${ROWS:-400000} / 4)) --rand-type=uniform "$@"
 }
 
-# Totals: bytes of files and of disk checkpoints, flushed pages, and ms of GC pauses, JIT and steal.
+# Totals: bytes of files and of disk checkpoints, flushed pages, and ms of GC pauses and steal.
 counters() {
   curl -fsS --max-time 30 "http://127.0.0.1:$((port + 181))/metrics" | awk '
     /^polarj_db_volume_used_bytes/ { used = $2 }
@@ -24,8 +24,6 @@ counters() {
     /^polarj_db_innodb_buffer_pool_pages_flushed/ { pages += $2 }
     END { printf "%.0f %.0f %d ", used, checkpoints, pages }'
   awk '/ Pause / { ms += $NF } END { printf "%d ", ms }' "$data.gc"
-  { cat /proc/"$(<"$data/polarj.pid")"/task/*/stat 2>/dev/null || true; } | # threads may end
-    awk '/ CompilerThre\)/ { ms += 10 * ($15 + $16) } END { printf "%d ", ms }'
   awk '$1 == "cpu" { print 10 * $9 }' /proc/stat
 }
 
