@@ -4,11 +4,11 @@ set multiplot layout 2,3
 set logscale xy
 set grid
 set style data linespoints
+set key top left Left reverse
 loads(target, operation, filter) = \
   sprintf("< awk '$2 == \"random\" && $3 == \"%s\" && %s' %s.figures", operation, filter, target)
 
 do for [operation in "write read"] {
-  set key top left Left reverse
   set title "Random ".operation."s, one job"
   set xlabel "KiB"
   set xtics (4, 64, 1024) nologscale
