@@ -127,16 +127,7 @@ final class StorageStack implements AutoCloseable {
       startNode(disks, node, own ? ThreadLoop.start("node-" + node) : common);
     }
     routes = newVolume(1);
-    volume =
-        PolarSwitch.open(
-                clientLoop,
-                client,
-                routes::routes,
-                routes.info(),
-                1,
-                System.nanoTime() | 1,
-                SwitchSettings.DEFAULT)
-            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    volume = openForWriting(routes);
   }
 
   PolarSwitch volume() {
@@ -155,16 +146,7 @@ final class StorageStack implements AutoCloseable {
   /** Creates and opens another volume, whose writer reads the first server's disk directly. */
   ShortCircuitDevice newShortCircuitVolume(long number) throws Exception {
     FixedRoutes layout = newVolume(number);
-    PolarSwitch storage =
-        PolarSwitch.open(
-                clientLoop,
-                client,
-                layout::routes,
-                layout.info(),
-                1,
-                System.nanoTime() | 1,
-                SwitchSettings.DEFAULT)
-            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    PolarSwitch storage = openForWriting(layout);
     LocalDisk disk =
         new LocalDisk(wiring.address(1), new UringDiskReader(diskFile(1), Duration.ofSeconds(1)));
     ShortCircuitDevice device =
@@ -177,6 +159,18 @@ final class StorageStack implements AutoCloseable {
                 List.of(disk), bytes(), new RandomStream(System.nanoTime()), BugInjector.NONE));
     device.allowFormats(FormatLevel.NEWEST);
     return device;
+  }
+
+  private PolarSwitch openForWriting(FixedRoutes layout) throws Exception {
+    return PolarSwitch.open(
+            clientLoop,
+            client,
+            layout::routes,
+            layout.info(),
+            1,
+            System.nanoTime() | 1,
+            SwitchSettings.DEFAULT)
+        .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private Path diskFile(int node) {
