@@ -49,17 +49,7 @@ public final class FaultyFileSystem implements FileSystem {
 
   private static final int SECTOR = 4096;
 
-  private record Unsynced(int offset, byte[] bytes) {
-    @Override
-    public boolean equals(Object other) {
-      return this == other;
-    }
-
-    @Override
-    public int hashCode() {
-      return System.identityHashCode(this);
-    }
-  }
+  private record Unsynced(int offset, byte[] bytes) {}
 
   private static final class Node {
     byte[] bytes = new byte[0];
@@ -380,10 +370,8 @@ public final class FaultyFileSystem implements FileSystem {
         }
         node.writtenSectors.set(first, end);
         node.unsynced.add(new Unsynced((int) offset, bytes));
-      });
-      requireSpace(path);
-      change(path);
-      update(() -> {
+        requireSpace(path);
+        change(path);
         grow((int) offset + bytes.length);
         System.arraycopy(bytes, 0, node.bytes, (int) offset, bytes.length);
       });
@@ -507,16 +495,15 @@ public final class FaultyFileSystem implements FileSystem {
 
     @Override
     public void sync() throws IOException {
-      List<Unsynced> now;
-      synchronized (node) {
-        now = List.copyOf(node.unsynced);
-      }
-      change(path);
       update(() -> {
-        for (Unsynced write : now) {
-          System.arraycopy(write.bytes, 0, node.durable, write.offset, write.bytes.length);
+        change(path);
+        for (Unsynced write : node.unsynced) {
+          int length = Math.min(write.bytes.length, node.size - write.offset);
+          if (length > 0) { // A refused write did not extend the file.
+            System.arraycopy(write.bytes, 0, node.durable, write.offset, length);
+          }
         }
-        node.unsynced.removeIf(now::contains);
+        node.unsynced.clear();
       });
     }
 
