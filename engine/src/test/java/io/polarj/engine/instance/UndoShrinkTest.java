@@ -1,8 +1,10 @@
 package io.polarj.engine.instance;
 
 import static io.polarj.engine.instance.Fixture.SCHEMA;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
@@ -120,6 +122,9 @@ final class UndoShrinkTest {
       engine.diagnostics().awaitRollbackOfLosers();
       assertThat(table.on(engine).contents()).as("write %d", write).isEqualTo(rows);
       assertConsistent();
+      await("background recovery, which holds the checkpoint back")
+          .atMost(1, MINUTES)
+          .until(() -> engine.kernel().flushAndCheckpoint() >= engine.redo().recoveredLsn());
       Blobs.shrinkUndo(engine);
       assertThat(undoBytes()).as("write %d", write).isLessThanOrEqualTo(SMALL);
       engine.abandon();
