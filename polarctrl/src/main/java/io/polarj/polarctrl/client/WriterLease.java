@@ -71,6 +71,11 @@ public final class WriterLease {
     return epoch;
   }
 
+  /** The client through which the lease was granted. */
+  public PolarCtrlClient client() {
+    return client;
+  }
+
   /** Stops renewing and releases the volume, unless another writer has taken it. */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback forwards the outcome.
   public CompletableFuture<Void> release() {

@@ -102,6 +102,7 @@ public final class VolumeAccess implements AutoCloseable {
         cluster,
         networks,
         shared,
+        null,
         client -> find(client, cluster),
         (_, _, _) -> null,
         () -> {},
@@ -124,6 +125,7 @@ public final class VolumeAccess implements AutoCloseable {
             cluster,
             networks,
             shared,
+            null,
             client -> findOrCreate(client, cluster, settings),
             (loop, client, volume) ->
                 Await.done(
@@ -135,7 +137,10 @@ public final class VolumeAccess implements AutoCloseable {
         .growing(settings);
   }
 
-  /** Mounts the volume read-write under an epoch that the caller has just been granted. */
+  /**
+   * Mounts the volume read-write under an epoch that the caller has just been granted. Writers wait
+   * meanwhile, so the mount uses the lease's open connections to PolarCtrl.
+   */
   public static VolumeAccess readWrite(
       String name,
       ClusterIdentity cluster,
@@ -149,6 +154,7 @@ public final class VolumeAccess implements AutoCloseable {
             cluster,
             networks,
             loop,
+            lease.client(),
             client -> find(client, cluster),
             (_, _, _) -> lease,
             () -> {},
@@ -183,13 +189,17 @@ public final class VolumeAccess implements AutoCloseable {
       ClusterIdentity cluster,
       Networks networks,
       ThreadLoop shared,
+      PolarCtrlClient sharedClient,
       Function<PolarCtrlClient, VolumeInfo> lookup,
       LeaseSource leases,
       Runnable onLost,
       Optional<ShortCircuitDevice.Options> shortCircuit) {
     ThreadLoop loop = shared == null ? networks.startLoop("polarswitch-" + name) : shared;
     Network network = networks.forNode(loop);
-    PolarCtrlClient client = new PolarCtrlClient(loop, network, cluster.polarCtrl());
+    PolarCtrlClient client =
+        sharedClient == null
+            ? new PolarCtrlClient(loop, network, cluster.polarCtrl())
+            : sharedClient;
     FencedDevice device = null;
     try {
       VolumeInfo volume = lookup.apply(client);
