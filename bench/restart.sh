@@ -4,8 +4,9 @@
 # It creates a cluster of separate processes in the new DIRECTORY, on three loopback addresses, with
 # one writer on each proxy. A round restarts every host once, while it has the primary. With the
 # unpacked package of an earlier release, the cluster starts with that, and the first round upgrades
-# it. SETTINGS may hold further settings, as KEY=VALUE separated by spaces, and UP_OPTIONS
-# options for `polarj up`. For comparison, the script ends with a crash of the primary's host.
+# it, with a switchover before each stop. SETTINGS may hold further settings, as KEY=VALUE separated
+# by spaces, and UP_OPTIONS options for `polarj up`. For comparison, the script ends with a crash of
+# the primary's host.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 [ $# -ge 3 ] || { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
@@ -14,7 +15,7 @@ mkdir "$directory"
 hosts=(1 2 3)
 subnet=127.0.62
 declare -rA DOWN_SECONDS=([TERM]=2 [KILL]=10) # a start must not compete with the promotion
-up=() writers=()
+up=() runs=() writers=()
 
 stop_all() {
   stop_writers
@@ -34,7 +35,7 @@ sql() { # HOST OPTION...
 
 start() { # HOST PACKAGE: in a session of its own, as a service runs
   setsid "$2/bin/polarj" up ${UP_OPTIONS:-} --data "$directory/h$1" >>"$directory/h$1.out" 2>&1 &
-  up[$1]=$!
+  up[$1]=$! runs[$1]=$2
 }
 
 await_health() { # HOST
@@ -84,6 +85,9 @@ restart() { # HOST SIGNAL
     { echo "$answer" >&2; exit 1; }
   sql "$1" -e 'DELETE FROM probe.commits'
   start_writers
+  if [ "${runs[$1]}" != "$home" ]; then # as docs/operators/UPGRADING.md requires for release 0.4
+    tool "$1" switchover >/dev/null
+  fi
   echo "$(date +%T.%3N) stopping h$1" >>"$directory/steps.log"
   if [ "$2" = KILL ]; then
     pkill -KILL -s "${up[$1]}" # every process of the host
