@@ -126,6 +126,10 @@ final class Version {
     return clears;
   }
 
+  static boolean isCleared(byte[] version) {
+    return trx(version) == 0;
+  }
+
   static byte[] entry(long trx, int flags) {
     byte[] entry = new byte[ENTRY_BYTES];
     LONG.set(entry, 0, trx);

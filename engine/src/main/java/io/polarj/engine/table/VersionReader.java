@@ -115,11 +115,19 @@ final class VersionReader {
   /**
    * Reads more of a cut version. If it has been replaced since, its undo is still there: either the
    * snapshot holds back purge, or the reader has locked the row and made the change itself.
+   *
+   * <p>A compaction may have cleared its header meanwhile. Every snapshot sees a cleared version,
+   * so that cannot be a newer one.
    */
   private byte[] readAgain(byte[] key, byte[] cut, int bytes, long snapshot) {
     try {
       byte[] version =
-          firstVersion(key, newest(key, bytes), bytes, snapshot, each -> Version.same(each, cut));
+          firstVersion(
+              key,
+              newest(key, bytes),
+              bytes,
+              snapshot,
+              each -> Version.same(each, cut) || Version.isCleared(each));
       if (version == null) {
         throw missingUndo(Version.trx(cut), snapshot);
       }

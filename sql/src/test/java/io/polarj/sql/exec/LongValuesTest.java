@@ -189,17 +189,39 @@ class LongValuesTest {
   void aValueThatIsReadLateBelongsToTheVersionThatWasFound() {
     load("");
     Transaction reader = engine.begin(IsolationLevel.REPEATABLE_READ, true);
-    Table table = engine.openTable(reader, "test", "t");
-    Row row =
-        table.get(
-            reader,
-            table.def().primary(),
-            new Object[] {1L},
-            ReadMode.SNAPSHOT.deferringLongValues());
+    Row row = firstRow(reader);
     String value = db.query("SELECT b FROM t WHERE id = 1");
     db.runAll("UPDATE t SET b = REVERSE(b) WHERE id = 1", "DELETE FROM t WHERE id = 1");
     assertThat(new String(row.getBytes(1), StandardCharsets.UTF_8)).isEqualTo(value);
     reader.commit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aValueIsReadAfterCompactionHasClearedItsRowHeader(boolean replaced) {
+    db.run("CREATE TABLE t (id INT PRIMARY KEY, b LONGBLOB) ENGINE XENGINE");
+    Transaction older = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+    var _ = firstRow(older); // This snapshot keeps the header until the reader has seen it.
+    byte[] value = new byte[1_000_000];
+    new Random(1).nextBytes(value);
+    db.execute(db.prepare("INSERT INTO t VALUES (1, ?)"), (Object) value);
+    engine.diagnostics().flushMemtables();
+    Transaction reader = engine.begin(IsolationLevel.REPEATABLE_READ, true);
+    Row row = firstRow(reader);
+    older.commit();
+    engine.diagnostics().purgeNow();
+    engine.diagnostics().compactLsmTrees();
+    if (replaced) {
+      db.run("UPDATE t SET b = REVERSE(b)");
+    }
+    assertThat(row.getBytes(1)).isEqualTo(value);
+    reader.commit();
+  }
+
+  private Row firstRow(Transaction reader) {
+    Table table = engine.openTable(reader, "test", "t");
+    return table.get(
+        reader, table.def().primary(), new Object[] {1L}, ReadMode.SNAPSHOT.deferringLongValues());
   }
 
   /** Snapshots of many ages read random columns of rows whose values change length and content. */
