@@ -40,6 +40,8 @@ final class BlockAppenderTest {
     open(new FileLog(volume, FILE_BYTES).beginAt(RedoFormat.FIRST_LSN));
     publish(BLOCK);
     appender.append(buffer);
+    // A test's fault must not hit the thread that zero-fills the second file.
+    appender.awaitAhead(FILE_BYTES - 1);
   }
 
   private void open(LogStore.Tail tail) throws IOException {
