@@ -31,4 +31,9 @@ public record ReceiverStatus(
     FAILED,
     NEEDS_RESEED
   }
+
+  /** Whether the error needs an operator, unlike a source that is briefly unavailable. */
+  public boolean failed() {
+    return state == State.FAILED || state == State.NEEDS_RESEED;
+  }
 }

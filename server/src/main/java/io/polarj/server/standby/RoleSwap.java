@@ -1,10 +1,12 @@
 package io.polarj.server.standby;
 
 import io.polarj.platform.net.Address;
+import io.polarj.replication.shipping.ReceiverStatus;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.standby.StandbyNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * The part of a planned role swap that precedes the standby's promotion. The source becomes a
@@ -27,7 +29,8 @@ public final class RoleSwap {
       throw new IOException("the source is already changing its role; try again");
     }
     if (before.primary()) {
-      if (!catchUp(node, CATCH_UP_LIMIT)) {
+      // The source has just answered, so a failure to connect, as after its failover, is outdated.
+      if (!catchUp(node, CATCH_UP_LIMIT, ReceiverStatus::failed)) {
         throw new IOException(
             "the standby has not caught up with the source: "
                 + SiteState.ofStandby(node, true).describe());
@@ -41,12 +44,15 @@ public final class RoleSwap {
         state -> state.streaming() && state.receiver().sourceId() == clusterId, DEMOTION_LIMIT);
   }
 
-  /**
-   * Waits for all redo that the source had at the call. Returns false after an error or the limit.
-   */
+  /** Waits for all redo that the source had at the call, until any error or the limit. */
   public static boolean catchUp(StandbyNode node, Duration limit) throws InterruptedException {
+    return catchUp(node, limit, status -> !status.error().isEmpty());
+  }
+
+  private static boolean catchUp(StandbyNode node, Duration limit, Predicate<ReceiverStatus> giveUp)
+      throws InterruptedException {
     long replies = node.status().caughtUp() + 2; // The next reply may already be in flight.
-    node.await(status -> status.caughtUp() >= replies || !status.error().isEmpty(), limit);
+    node.await(status -> status.caughtUp() >= replies || giveUp.test(status), limit);
     return node.status().caughtUp() >= replies;
   }
 }

@@ -56,8 +56,7 @@ public record SiteState(
 
   /** Whether a standby needs an operator. */
   public boolean failed() {
-    return receiver.state() == ReceiverStatus.State.FAILED
-        || receiver.state() == ReceiverStatus.State.NEEDS_RESEED;
+    return receiver.failed();
   }
 
   /** A standby's state in one line. */
