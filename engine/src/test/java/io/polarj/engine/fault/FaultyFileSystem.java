@@ -258,11 +258,11 @@ public final class FaultyFileSystem implements FileSystem {
   @Override
   public synchronized List<FileStat> readdir(String path) {
     List<FileStat> stats = new ArrayList<>();
-    for (String name : files.keySet()) {
+    files.forEach((name, node) -> { // A read-only mount does not hold the writer's lock.
       if (name.startsWith(path + "/")) {
-        stats.add(statOf(name.substring(path.length() + 1), files.get(name)));
+        stats.add(statOf(name.substring(path.length() + 1), node));
       }
-    }
+    });
     return stats;
   }
 
