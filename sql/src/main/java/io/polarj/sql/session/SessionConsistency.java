@@ -69,8 +69,9 @@ public final class SessionConsistency {
     Duration timeout =
         Duration.ofSeconds(session.variable(ReplicationVariables.READ_CONSISTENCY_TIMEOUT));
     if (level == Consistency.STRICT) {
-      if (latestCommit.equals(LogPosition.NONE) || !engine.tryAwaitCommit(latestCommit)) {
-        engine.awaitLatestCommit(timeout, session.placement().whileCatchingUp());
+      boolean supplied = !latestCommit.equals(LogPosition.NONE);
+      if (!supplied || !engine.tryAwaitCommit(latestCommit)) {
+        engine.awaitLatestCommit(timeout, session.placement().whileCatchingUp(supplied));
       }
     } else if (!position.equals(LogPosition.NONE)) {
       engine.awaitPosition(position, timeout, session.statement()::checkKilled);

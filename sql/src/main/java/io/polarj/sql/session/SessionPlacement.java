@@ -187,10 +187,11 @@ public final class SessionPlacement {
   }
 
   /**
-   * The periodic check of a strict read that starts to wait. The read leaves a replica that lags.
-   * It stays if only the primary's reply is missing, since the primary could not serve it either.
+   * The periodic check of a strict read that starts to wait. The read leaves a replica that lags,
+   * or that cannot reach a primary which has answered the proxy. It stays if the primary has
+   * answered neither, since the primary could not serve it either.
    */
-  Runnable whileCatchingUp() {
+  Runnable whileCatchingUp(boolean primaryAnsweredProxy) {
     if (!offloaded() || startedInTransaction) {
       return session.statement()::checkKilled;
     }
@@ -199,7 +200,7 @@ public final class SessionPlacement {
     return () -> {
       session.statement().checkKilled();
       if (clock.nanoTime() - start > CATCH_UP_LIMIT.toNanos()
-          && session.services().engine().lagging()) {
+          && (primaryAnsweredProxy || session.services().engine().lagging())) {
         throw new EngineException.ReplicaBehind("the primary's latest commit", CATCH_UP_LIMIT);
       }
     };

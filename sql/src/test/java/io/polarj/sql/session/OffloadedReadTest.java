@@ -97,9 +97,10 @@ final class OffloadedReadTest {
   }
 
   @Test
-  void aPositionThatTheReplicaLacksLeadsToItsOwnRequest() {
+  void readLeavesAReplicaThatAsksInVainWhileThePrimaryAnswersTheProxy() {
     session.consistency().latestCommit(new LogPosition(101, 1));
-    session.consistency().awaitReadable();
+    assertThatThrownBy(session.consistency()::awaitReadable)
+        .isInstanceOf(EngineException.ReplicaBehind.class);
     assertThat(strictReads).isOne();
   }
 
