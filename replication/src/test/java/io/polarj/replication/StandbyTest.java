@@ -47,6 +47,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -110,6 +111,23 @@ class StandbyTest {
       source.startPrimary();
     }
     assertSamePages(source, standby);
+  }
+
+  @Test
+  void catchingUpOutlastsAFailureToConnect() throws Exception {
+    Duration limit = Duration.ofNanos(Cluster.LONG_NANOS);
+    standby.follow(source);
+    source.crash();
+    standby.await(status -> !status.error().isEmpty());
+    assertThat(standby.standby.catchUpIfConnected(limit)).isFalse();
+
+    FutureTask<Boolean> caughtUp = new FutureTask<>(() -> standby.standby.catchUp(limit));
+    Thread waiter = Thread.ofPlatform().start(caughtUp);
+    Awaitility.await()
+        .atMost(limit)
+        .until(() -> caughtUp.isDone() || waiter.getState() == Thread.State.TIMED_WAITING);
+    source.startPrimary();
+    assertThat(caughtUp.get()).isTrue();
   }
 
   @Test

@@ -129,6 +129,26 @@ public final class StandbyNode implements AutoCloseable {
     return true;
   }
 
+  /**
+   * Waits for all redo that the source had at the call, also through failures to connect, as after
+   * the source's failover. Returns false at the limit, or if the standby needs an operator.
+   */
+  public boolean catchUp(Duration limit) throws InterruptedException {
+    return catchUp(limit, ReceiverStatus::failed);
+  }
+
+  /** Like {@link #catchUp}, but gives up at any error, because the source may be lost. */
+  public boolean catchUpIfConnected(Duration limit) throws InterruptedException {
+    return catchUp(limit, latest -> !latest.error().isEmpty());
+  }
+
+  private boolean catchUp(Duration limit, Predicate<ReceiverStatus> giveUp)
+      throws InterruptedException {
+    long replies = status.caughtUp() + 2; // The next reply may already be in flight.
+    await(latest -> latest.caughtUp() >= replies || giveUp.test(latest), limit);
+    return status.caughtUp() >= replies;
+  }
+
   /** Empty until the volume is consistent. */
   public Optional<RedoSource> downstream() {
     return Optional.ofNullable(downstream);

@@ -284,7 +284,7 @@ final class StandbyRequests implements StandbyEndpoint {
   }
 
   private void promote(FileSystem volume) throws IOException, InterruptedException {
-    RoleSwap.catchUp(standby(), PROMOTE_CATCH_UP);
+    standby().catchUpIfConnected(PROMOTE_CATCH_UP);
     StandbyRoles.promote(volume, false);
     LOG.info("this standby is promoted");
   }

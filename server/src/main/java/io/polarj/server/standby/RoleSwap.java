@@ -1,12 +1,10 @@
 package io.polarj.server.standby;
 
 import io.polarj.platform.net.Address;
-import io.polarj.replication.shipping.ReceiverStatus;
 import io.polarj.replication.shipping.RedoHold;
 import io.polarj.replication.standby.StandbyNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Predicate;
 
 /**
  * The part of a planned role swap that precedes the standby's promotion. The source becomes a
@@ -29,8 +27,7 @@ public final class RoleSwap {
       throw new IOException("the source is already changing its role; try again");
     }
     if (before.primary()) {
-      // The source has just answered, so a failure to connect, as after its failover, is outdated.
-      if (!catchUp(node, CATCH_UP_LIMIT, ReceiverStatus::failed)) {
+      if (!node.catchUp(CATCH_UP_LIMIT)) {
         throw new IOException(
             "the standby has not caught up with the source: "
                 + SiteState.ofStandby(node, true).describe());
@@ -42,17 +39,5 @@ public final class RoleSwap {
     // This cluster streams to the source only from a position that its own log contains.
     source.await(
         state -> state.streaming() && state.receiver().sourceId() == clusterId, DEMOTION_LIMIT);
-  }
-
-  /** Waits for all redo that the source had at the call, until any error or the limit. */
-  public static boolean catchUp(StandbyNode node, Duration limit) throws InterruptedException {
-    return catchUp(node, limit, status -> !status.error().isEmpty());
-  }
-
-  private static boolean catchUp(StandbyNode node, Duration limit, Predicate<ReceiverStatus> giveUp)
-      throws InterruptedException {
-    long replies = node.status().caughtUp() + 2; // The next reply may already be in flight.
-    node.await(status -> status.caughtUp() >= replies || giveUp.test(status), limit);
-    return node.status().caughtUp() >= replies;
   }
 }
