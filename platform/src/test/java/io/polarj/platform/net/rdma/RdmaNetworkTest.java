@@ -227,7 +227,11 @@ final class RdmaNetworkTest extends NetworkContract {
   void peerThatDoesNotReadCostsNoMoreThanTheLimit() throws Exception {
     smallBuffers(4);
     settings = new RdmaSettings(CLUSTER, 2_000, 10, 1_000, 8 << 20, 1024, 4, 16);
-    Address address = listen(open(serverLoop), null, (from, message) -> from.send(message));
+    Address address =
+        listen(
+            open(serverLoop),
+            null,
+            (from, message) -> from.send(new Ping(((Ping) message).number(), new byte[0])));
     RdmaNetwork client = (RdmaNetwork) open(clientLoop);
     Link link = client.connect(address, (from, message) -> answers.add(message));
     send(link, new Ping(0, new byte[0]));
@@ -243,9 +247,12 @@ final class RdmaNetworkTest extends NetworkContract {
     sent.get(60, TimeUnit.SECONDS);
     assertThat(client.droppedMessages()).isBetween(11L, 13L);
     fabric.release();
-    long rest = 20 - client.droppedMessages();
-    for (int i = 1; i <= rest; i++) {
-      assertThat(answer().number()).isEqualTo(i);
+    // The verbs thread can take the first message from a full queue, which admits a later one.
+    long previous = 0;
+    for (long i = client.droppedMessages(); i < 20; i++) {
+      long number = answer().number();
+      assertThat(number).isGreaterThan(previous);
+      previous = number;
     }
   }
 
