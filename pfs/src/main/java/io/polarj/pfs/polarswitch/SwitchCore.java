@@ -49,6 +49,15 @@ final class SwitchCore {
 
   private static final long WARN_INTERVAL_NANOS = 60_000_000_000L;
 
+  /**
+   * Limits the bytes of the writes in flight. More would only wait in the ChunkServers, until their
+   * attempts time out and add to the load.
+   */
+  static final int WINDOW_BYTES = 8 << 20;
+
+  /** Each chunk may have this much beyond the window, so that a stalled chunk delays no other. */
+  static final int LANE_BYTES = 1 << 20;
+
   private final EventLoop loop;
   private final Network network;
   private final RouteTable routes;
@@ -62,6 +71,7 @@ final class SwitchCore {
   private final Long2ObjectHashMap<Piece> reads = new Long2ObjectHashMap<>();
   private final TreeMap<Address, Link> links = new TreeMap<>();
   private long nextReadId = 1;
+  private long writeBytesInFlight;
 
   /** The snapshot being read, or 0 for the live volume. */
   private final int view;
@@ -186,7 +196,7 @@ final class SwitchCore {
       Piece piece = waiting.next();
       if (piece.io.ended()) {
         waiting.remove();
-      } else if (!lane(piece).blocked()) {
+      } else if (admits(lane(piece))) {
         waiting.remove();
         launch(piece);
       }
@@ -197,9 +207,22 @@ final class SwitchCore {
     }
   }
 
+  /** The answer does not depend on the piece, so the writes to a chunk start in their order. */
+  private boolean admits(WriteLane lane) {
+    return !lane.blocked()
+        && (writeBytesInFlight < WINDOW_BYTES || lane.bytesInFlight < LANE_BYTES);
+  }
+
+  private void countWrite(Piece piece, int sign) {
+    long bytes = piece.discards() ? 0 : (long) sign * piece.length();
+    writeBytesInFlight += bytes;
+    lane(piece).bytesInFlight += bytes;
+  }
+
   private void launch(Piece piece) {
     if (piece.io.write) {
       lane(piece).begin(piece);
+      countWrite(piece, 1);
     } else {
       piece.id = nextReadId++;
       reads.put(piece.id, piece);
@@ -513,7 +536,9 @@ final class SwitchCore {
       last.flightIndex = piece.flightIndex;
     }
     piece.flightIndex = -1;
-    if (!piece.io.write) {
+    if (piece.io.write) {
+      countWrite(piece, -1);
+    } else {
       reads.remove(piece.id);
     }
   }

@@ -20,6 +20,9 @@ final class WriteLane {
   /** The highest sequence number abandoned with transmissions still in flight. */
   private long highestAbandoned;
 
+  /** The size of the writes that have been sent and have not ended. The switch maintains it. */
+  long bytesInFlight;
+
   /** Assigns a sequence number before the first transmission. */
   void begin(Piece piece) {
     long given = piece.io.number;

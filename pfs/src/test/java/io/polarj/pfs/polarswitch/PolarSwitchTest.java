@@ -453,6 +453,26 @@ final class PolarSwitchTest {
   }
 
   @Test
+  void largeWritesInFlightStayWithinTheWindow() {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      outcomes.add(write(0, filled(MIB, i)));
+    }
+    outcomes.forEach(outcome -> succeeds(outcome, 1_000));
+    assertThat(servers.maxWaiting).isEqualTo(SwitchCore.WINDOW_BYTES / MIB);
+    assertThat(servers.bytes(0, MIB)).containsOnly(39);
+  }
+
+  @Test
+  void stalledChunkThatFillsTheWindowDelaysNoOther() {
+    servers.refuseAt.put(0L, Status.BUSY);
+    for (int i = 0; i < 2 * SwitchCore.WINDOW_BYTES / MIB; i++) {
+      write(0, filled(MIB, 1));
+    }
+    succeeds(write(MIB + 4096, filled(4096, 2)), 10);
+  }
+
+  @Test
   void readDoesNotQueueBehindWrites() {
     servers.refuseAt.put(0L, Status.BUSY);
     for (int i = 0; i <= SETTINGS.maxInFlight(); i++) {
