@@ -13,6 +13,7 @@ public final class IoWait implements IoCallback {
   private static final int SPINS = 50;
   private final Thread thread = Thread.currentThread();
   private Parker parker;
+  private ReplyPolling polling;
   private volatile Object outcome;
 
   /** A way to sleep that a device supplies if it can wake the thread faster than unparking does. */
@@ -40,6 +41,11 @@ public final class IoWait implements IoCallback {
     parker = place;
   }
 
+  /** Lets the thread poll before it parks. The device calls it before it starts the transfer. */
+  public void pollWith(ReplyPolling shared) {
+    polling = shared;
+  }
+
   /** Thread-safe and non-blocking. */
   @Override
   public void completed(IOException error) {
@@ -62,6 +68,8 @@ public final class IoWait implements IoCallback {
     }
     if (parker != null) {
       parker.sleepUntil(() -> outcome != null);
+    } else if (polling != null) {
+      polling.pollUntil(() -> outcome != null);
     }
     boolean interrupted = false;
     while (outcome == null) {

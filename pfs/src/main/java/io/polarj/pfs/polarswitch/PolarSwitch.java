@@ -1,5 +1,7 @@
 package io.polarj.pfs.polarswitch;
 
+import io.polarj.pfs.device.IoWait;
+import io.polarj.pfs.device.ReplyPolling;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.SectorSet;
@@ -22,6 +24,9 @@ import java.util.concurrent.CompletableFuture;
  * the same chunk.
  */
 public final class PolarSwitch implements FencedDevice {
+  private static final int MAX_POLLED_BYTES = 64 << 10;
+
+  private final ReplyPolling polling = new ReplyPolling();
   private final EventLoop loop;
   private final SwitchCore core;
   private final RouteTable routes;
@@ -145,6 +150,11 @@ public final class PolarSwitch implements FencedDevice {
 
   /** Reads with an explicit timeout, after which the read fails with EIO. */
   public void read(long offset, MemorySegment target, long timeoutNanos, IoCallback done) {
+    if (target.byteSize() <= MAX_POLLED_BYTES
+        && done instanceof IoWait wait
+        && wait.mayBlockInKernel()) {
+      wait.pollWith(polling);
+    }
     start(false, 0, offset, target, SectorSet.NONE, timeoutNanos, done);
   }
 
