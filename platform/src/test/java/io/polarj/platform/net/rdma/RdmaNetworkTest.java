@@ -127,21 +127,27 @@ final class RdmaNetworkTest extends NetworkContract {
   }
 
   @Test
-  void smallMessagesShareBuffers() throws Exception {
-    Address address = echoServer();
-    Link link = connect(address);
+  void smallMessagesThatWaitShareBuffers() throws Exception {
+    smallBuffers(4);
+    Link link = connect(listen(open(serverLoop), null, (from, message) -> answers.add(message)));
     send(link, new Ping(-1, new byte[0]));
     answer();
+    fabric.hold();
     int before = fabric.messagesMoved;
+    CompletableFuture<Void> sent = new CompletableFuture<>();
     clientLoop.execute(() -> {
       for (int i = 0; i < 1000; i++) {
         link.send(new Ping(i, new byte[8]));
       }
+      sent.complete(null);
     });
+    sent.get(60, TimeUnit.SECONDS);
+    fabric.release();
     for (int i = 0; i < 1000; i++) {
       assertThat(answer().number()).isEqualTo(i);
     }
-    assertThat(fabric.messagesMoved - before).isLessThan(2000);
+    // A buffer holds about 30 of them, and every second buffer is answered with credits.
+    assertThat(fabric.messagesMoved - before).isLessThan(200);
   }
 
   @Test
