@@ -153,7 +153,8 @@ final class PfsToolsTest {
   private void errorsAreOneLineWithARemedy() throws IOException {
     Path large = Files.write(local.resolve("large"), new byte[6 << 20]);
     pfs("mkfs", "--volume", "tiny", "--size", "8M", "--chunk-size", "4M");
-    refused("full: ", "growfs", pfs("cp", "--volume", "tiny", large.toString(), "pfs:/"));
+    refused(
+        "full: ", "growfs --volume NAME", pfs("cp", "--volume", "tiny", large.toString(), "pfs:/"));
     assertThat(pfs("ls", "--volume", "tiny").out()).as("no partial file").isEmpty();
     refused("no volume none;", "mkfs", pfs("cp", "--volume", "none", large.toString(), "pfs:/"));
     refused("/none: ", "No such file", data("cp", "/none", "pfs:/"));

@@ -195,7 +195,7 @@ final class Blocks {
                 + (long) wanted * layout.blockBytes()
                 + " bytes requested, "
                 + ((long) map.free() + pending) * layout.blockBytes()
-                + " free; enlarge it with `polarj pfs growfs`");
+                + " free; enlarge it with `polarj pfs growfs --volume NAME SIZE`");
       }
     }
   }

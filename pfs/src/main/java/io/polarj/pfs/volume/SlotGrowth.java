@@ -81,7 +81,7 @@ final class SlotGrowth {
         what
             + ": the volume has no space for more names and extents: "
             + why
-            + "; remove files, or enlarge it with `polarj pfs growfs`",
+            + "; remove files, or enlarge it with `polarj pfs growfs --volume NAME SIZE`",
         cause);
   }
 }
