@@ -18,6 +18,7 @@
         <include>CHANGELOG.md</include>
         <include>SECURITY.md</include>
         <include>*/*.md</include>
+        <include>bench/*.svg</include>
         <include>docs/**</include>
         <include>deploy/compose.yaml</include>
         <include>deploy/helm/**</include>
