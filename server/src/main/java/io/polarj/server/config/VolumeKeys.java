@@ -100,7 +100,7 @@ public final class VolumeKeys {
           "disk.engine",
           oneOf(DeviceMode.class),
           "auto",
-          "Disk I/O engine. auto uses io_uring where it is available, and blocking file I/O elsewhere.");
+          "Disk I/O engine. auto uses io_uring where it is available, and blocking file I/O elsewhere. file also turns off the primary's short-circuit reads.");
   public static final Setting<Duration> DISK_SLOW =
       SUBJECT.declare(
           "disk.slow",

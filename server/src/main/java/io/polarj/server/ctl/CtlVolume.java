@@ -125,7 +125,7 @@ final class CtlVolume {
         index = "1",
         paramLabel = "SIZE",
         converter = SizeArgument.class,
-        description = "The new size, for instance 20G.")
+        description = "The new size, for instance 20G. It is rounded up to whole chunks.")
     private long size;
 
     @Override

@@ -35,7 +35,7 @@ final class GrowCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "SIZE",
       converter = SizeArgument.class,
-      description = "The new size, for instance 20G.")
+      description = "The new size, for instance 20G. It is rounded up to whole chunks.")
   private long bytes;
 
   @Override
