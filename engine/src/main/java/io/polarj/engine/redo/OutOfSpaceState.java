@@ -65,8 +65,7 @@ public final class OutOfSpaceState {
       loggedNanos = System.nanoTime();
       LOG.error(
           "no space for {}: {}. Writes wait or fail until space is available."
-              + " Drop or truncate tables, make the volume larger (polarj pfs growfs),"
-              + " remove snapshots, or add disks",
+              + " Drop or truncate tables, remove snapshots, or add disks",
           kind.description,
           cause);
     }

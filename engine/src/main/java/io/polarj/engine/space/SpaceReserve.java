@@ -202,9 +202,7 @@ public final class SpaceReserve {
 
   private EngineException.NoSpace refused(EngineException.NoSpace e) {
     if (refusal == null) {
-      LOG.error(
-          "{}. Drop or truncate tables, make the volume larger (polarj pfs growfs), or add disks",
-          e.getMessage());
+      LOG.error("{}. Drop or truncate tables, or add disks", e.getMessage());
     }
     refusal = e.getMessage();
     return new EngineException.NoSpace(explained(e.getMessage()), e);
