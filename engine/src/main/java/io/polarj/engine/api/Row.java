@@ -49,4 +49,13 @@ public interface Row {
     }
     return values;
   }
+
+  /** The row's values, of which these columns have their element of {@code values} instead. */
+  default Object[] with(int[] columns, Object[] values) {
+    Object[] row = toArray();
+    for (int column : columns) {
+      row[column] = values[column];
+    }
+    return row;
+  }
 }

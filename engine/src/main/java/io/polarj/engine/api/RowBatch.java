@@ -42,6 +42,11 @@ public interface RowBatch {
 
   void update(Row current, Object[] row);
 
+  /** Updates only these columns. The other elements of {@code values} are ignored. */
+  default void assign(Row current, int[] columns, Object[] values) {
+    update(current, current.with(columns, values));
+  }
+
   void delete(Row current);
 
   /** Writes the remaining changes. The statement must call it before it reports success. */

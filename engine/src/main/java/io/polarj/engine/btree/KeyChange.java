@@ -9,6 +9,11 @@ public interface KeyChange extends Modifier {
     return false;
   }
 
+  /** Null unless the change replaces a value with one of the same length. */
+  default Overwrite overwrite() {
+    return null;
+  }
+
   /** Called after {@link #apply}. If true, the batch ends without the changes after this one. */
   default boolean endsBatch() {
     return false;

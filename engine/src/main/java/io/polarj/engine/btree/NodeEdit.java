@@ -5,6 +5,7 @@ import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.ByteDiff;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
+import io.polarj.platform.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -130,6 +131,17 @@ final class NodeEdit {
         NodeLayout.STATE,
         NodeLayout.state(NodeLayout.level(page), NodeLayout.count(page), at, garbage));
     return true;
+  }
+
+  /** Replaces the slot's value with one of the same length. */
+  static void overwrite(Mtr mtr, PageRef page, int slot, byte[] value, Overwrite known) {
+    int record = NodeLayout.record(page, slot);
+    int at = record + NodeLayout.RECORD_HEADER + NodeLayout.keyLength(page, record);
+    Invariant.check(
+        value.length == NodeLayout.valueLength(page, record),
+        "NodeEdit",
+        "an overwrite changes the length of a value");
+    known.changedRanges((from, to) -> mtr.putBytes(page, at + from, value, from, to - from));
   }
 
   /**

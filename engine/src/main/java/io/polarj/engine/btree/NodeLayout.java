@@ -119,8 +119,12 @@ final class NodeLayout {
 
   /** The value as stored in the page, which may be a reference to an overflow chain. */
   static byte[] storedValue(PageRef page, int slot) {
+    return storedPrefix(page, slot, Integer.MAX_VALUE);
+  }
+
+  static byte[] storedPrefix(PageRef page, int slot, int maxBytes) {
     int record = record(page, slot);
-    byte[] value = new byte[valueLength(page, record)];
+    byte[] value = new byte[Math.min(maxBytes, valueLength(page, record))];
     page.getBytes(record + RECORD_HEADER + keyLength(page, record), value, 0, value.length);
     return value;
   }

@@ -96,6 +96,8 @@ final class TreeBatch {
   }
 
   private boolean modifyRecord(Mtr mtr, PageRef leaf, KeyChange change) {
+    Overwrite known = change.overwrite();
+    int inspected = known == null ? Integer.MAX_VALUE : known.inspectedBytes();
     int slot;
     byte[] current;
     byte[] wanted;
@@ -104,7 +106,7 @@ final class TreeBatch {
       if (slot >= 0 && NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))) {
         return false;
       }
-      current = slot >= 0 ? NodeLayout.storedValue(leaf, slot) : null;
+      current = slot >= 0 ? NodeLayout.storedPrefix(leaf, slot, inspected) : null;
       change.positioned(leaf.pageId(), slot >= 0 ? slot : -slot - 1);
       wanted = change.apply(current);
     } catch (RuntimeException e) {
@@ -112,6 +114,11 @@ final class TreeBatch {
       throw e;
     }
     if (wanted == current) {
+      return true;
+    }
+    if (known != null) {
+      NodeEdit.overwrite(mtr, leaf, slot, wanted, known);
+      change.afterChange(mtr);
       return true;
     }
     boolean stored =

@@ -139,6 +139,20 @@ public final class RowCodec {
     return encode(values, headroom, keeps ? version : layout.version());
   }
 
+  /**
+   * A copy of the stored row in which these columns have their element of {@code values}. Returns
+   * null unless each new value takes exactly the place of the old one, and neither is NULL.
+   */
+  public byte[] overwritten(byte[] stored, int headroom, int[] columns, Object[] values) {
+    StoredRow copy = new StoredRow(this, stored.clone(), headroom);
+    for (int column : columns) {
+      if (!copy.overwrite(column, values[column])) {
+        return null;
+      }
+    }
+    return copy.bytes;
+  }
+
   private boolean represents(RowFormat format, Object[] values) {
     for (int i = 0; i < forms.length; i++) {
       if (format.bits[i] == RowFormat.ABSENT && !Objects.deepEquals(values[i], defaults.get(i))) {
@@ -170,13 +184,10 @@ public final class RowCodec {
       if (format.bits[i] == RowFormat.ABSENT) {
         continue;
       }
-      int at = fixedAt + format.positions[i];
       if (values[i] == null) {
         bytes[headroom + HEADER + format.bits[i] / 8] |= (byte) (1 << format.bits[i] % 8);
-      } else if (forms[i].shape() == Shape.NUMBER) {
-        writeNumber(bytes, at, forms[i].width(), forms[i].toNumber(values[i]));
-      } else if (forms[i].shape() == Shape.DECIMAL) {
-        forms[i].writeDecimal((BigDecimal) values[i], bytes, at);
+      } else if (forms[i].width() > 0) {
+        writeFixed(bytes, fixedAt + format.positions[i], forms[i], values[i]);
       }
     }
     writeVariable(bytes, offsetsAt, wide, variable);
@@ -189,12 +200,23 @@ public final class RowCodec {
       if (values[i] == null || forms[i].width() > 0 || format.bits[i] == RowFormat.ABSENT) {
         continue;
       }
-      byte[] bytes =
-          values[i] instanceof String s ? s.getBytes(StandardCharsets.UTF_8) : (byte[]) values[i];
+      byte[] bytes = variableBytes(values[i]);
       variable[format.positions[i]] = bytes;
       total += bytes.length;
     }
     return total;
+  }
+
+  private static byte[] variableBytes(Object value) {
+    return value instanceof String s ? s.getBytes(StandardCharsets.UTF_8) : (byte[]) value;
+  }
+
+  private static void writeFixed(byte[] target, int offset, ColumnForm form, Object value) {
+    if (form.shape() == Shape.DECIMAL) {
+      form.writeDecimal((BigDecimal) value, target, offset);
+    } else {
+      writeNumber(target, offset, form.width(), form.toNumber(value));
+    }
   }
 
   private static void writeVariable(byte[] target, int offsetsAt, boolean wide, byte[][] values) {
@@ -384,6 +406,23 @@ public final class RowCodec {
             : codec.forms[column].emptyText().getBytes(StandardCharsets.UTF_8);
       }
       return get(column).toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private boolean overwrite(int column, Object value) {
+      if (value == null || lacks(column) || isNull(column)) {
+        return false;
+      }
+      ColumnForm form = codec.forms[column];
+      if (form.width() > 0) {
+        writeFixed(bytes, fixedAt + format.positions[column], form, value);
+        return true;
+      }
+      byte[] data = variableBytes(value);
+      if (data.length != end(column) - start(column)) {
+        return false;
+      }
+      System.arraycopy(data, 0, bytes, start(column), data.length);
+      return true;
     }
 
     private byte[] variable(int column) {

@@ -1,17 +1,21 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.btree.KeyChange;
+import io.polarj.engine.btree.Overwrite;
 import io.polarj.engine.lock.LockTarget;
 import io.polarj.engine.lock.RowLockMode;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.page.ByteDiff;
+import io.polarj.engine.trx.BytePatch;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.TransactionLocks;
+import io.polarj.engine.trx.UndoRecord;
 
 /**
  * The write of one clustered record in a batch. Unlike {@link RecordWrite} it never queues for a
  * lock: a conflict or an unexpected version ends the batch. Not thread-safe.
  */
-final class BatchedWrite implements KeyChange {
+final class BatchedWrite implements KeyChange, Overwrite {
   private final TransactionLocks locks;
   private final IndexTree index;
   private final RowEdit edit;
@@ -38,6 +42,25 @@ final class BatchedWrite implements KeyChange {
   @Override
   public byte[] key() {
     return edit.key();
+  }
+
+  @Override
+  public Overwrite overwrite() {
+    return edit.base() != null && edit.base().version().length == version.length ? this : null;
+  }
+
+  @Override
+  public int inspectedBytes() {
+    return Version.HEADER;
+  }
+
+  /** The undo record of an update has the ranges of the columns. A delete changes none. */
+  @Override
+  public void changedRanges(ByteDiff.Range ranges) {
+    ranges.accept(0, Version.HEADER);
+    if (edit.undo().kind() == UndoRecord.Kind.PATCH) {
+      BytePatch.ranges(edit.undo().before(), ranges);
+    }
   }
 
   @Override

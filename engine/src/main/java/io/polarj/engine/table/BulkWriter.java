@@ -153,6 +153,16 @@ final class BulkWriter implements DeferredWrites {
     }
   }
 
+  void assign(VersionedRow current, int[] columns, Object[] values) {
+    RowEdit edit =
+        replacedRows < FIRST_ROWS
+            ? null
+            : writer.edits().overwrite(transaction.writeId(), current, columns, values);
+    if (edit == null || !defer(edit)) {
+      update(current, current.with(columns, values));
+    }
+  }
+
   void delete(VersionedRow current) {
     if (++replacedRows <= FIRST_ROWS
         || !defer(writer.edits().delete(transaction.writeId(), current))) {
@@ -287,7 +297,7 @@ final class BulkWriter implements DeferredWrites {
     if (edit.values() == null) {
       writer.delete(transaction, edit.base());
     } else if (edit.base() != null) {
-      writer.update(transaction, edit.base(), edit.values());
+      writer.update(transaction, edit.base(), table.rows().decode(edit.version(), Version.HEADER));
     } else {
       try {
         writer.insert(transaction, edit, LockMode.SHARED, _ -> {});

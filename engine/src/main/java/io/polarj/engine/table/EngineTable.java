@@ -317,6 +317,12 @@ public final class EngineTable implements Table {
       }
 
       @Override
+      public void assign(Row current, int[] columns, Object[] values) {
+        bulk.assign(versioned(current), columns, values);
+        afterChange(counts.updated);
+      }
+
+      @Override
       public void delete(Row current) {
         bulk.delete(versioned(current));
         afterChange(counts.deleted);

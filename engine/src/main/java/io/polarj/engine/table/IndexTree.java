@@ -66,6 +66,17 @@ public record IndexTree(
     return false;
   }
 
+  boolean hasAny(int[] columns) {
+    for (IndexColumn part : def.columns()) {
+      for (int column : columns) {
+        if (part.column() == column) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** Whether a stored value of this index is delete-marked. */
   boolean deleted(byte[] value) {
     return def.primary() ? Version.deleted(Version.checked(value)) : Version.entryDeleted(value);

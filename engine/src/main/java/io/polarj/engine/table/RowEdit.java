@@ -9,7 +9,8 @@ import java.util.List;
  *
  * @param base the version that is replaced; null for an insert
  * @param version the new version, which still lacks its transaction id and roll pointer
- * @param values the new column values; null for a delete
+ * @param values the new column values; null for a delete. An update without entries may lack the
+ *     unchanged ones.
  */
 record RowEdit(
     VersionedRow base,

@@ -63,7 +63,29 @@ final class RowEdits {
     byte[] version = table.rows().encodeUpdate(row, old, Version.HEADER);
     // With equal headers, the patch covers only the columns.
     System.arraycopy(old, 0, version, 0, Version.HEADER);
-    List<EntryChange> entries = changedEntries(base, row);
+    return patch(trxId, base, version, row, changedEntries(base, row));
+  }
+
+  /** Null if a column is indexed, or if its new value does not fit the place of the old one. */
+  RowEdit overwrite(long trxId, VersionedRow base, int[] columns, Object[] values) {
+    byte[] version =
+        indexesAny(columns)
+            ? null
+            : table.rows().overwritten(base.version(), Version.HEADER, columns, values);
+    return version == null ? null : patch(trxId, base, version, values, List.of());
+  }
+
+  private boolean indexesAny(int[] columns) {
+    boolean indexed = table.clustered().hasAny(columns);
+    for (IndexTree index : table.secondaries()) {
+      indexed |= index.hasAny(columns);
+    }
+    return indexed;
+  }
+
+  private RowEdit patch(
+      long trxId, VersionedRow base, byte[] version, Object[] row, List<EntryChange> entries) {
+    byte[] old = base.version();
     UndoRecord undo =
         new UndoRecord(
             UndoRecord.Kind.PATCH,

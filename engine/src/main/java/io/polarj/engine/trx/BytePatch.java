@@ -66,6 +66,20 @@ public final class BytePatch {
     }
   }
 
+  /** Reports the ranges that the patch replaces. Both versions must have the same length. */
+  public static void ranges(byte[] patch, ByteDiff.Range ranges) {
+    ByteBuffer in = ByteBuffer.wrap(patch);
+    int end = Varint.get(in, BTree.MAX_VALUE_BYTES);
+    var _ = Varint.get(in, 0); // No suffix moves.
+    for (int at = 0; in.hasRemaining(); ) {
+      at += Varint.get(in, end - at);
+      int length = Varint.get(in, end - at);
+      in.position(in.position() + length);
+      ranges.accept(at, at + length);
+      at += length;
+    }
+  }
+
   /** The length of the patch's result. */
   public static int resultLength(byte[] patch) {
     return Varint.get(ByteBuffer.wrap(patch), BTree.MAX_VALUE_BYTES);

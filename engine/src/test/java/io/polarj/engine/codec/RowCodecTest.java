@@ -64,6 +64,34 @@ class RowCodecTest {
   }
 
   @Test
+  void overwritingAColumnEqualsEncodingTheRowOrIsDeclined() {
+    List<ColumnDef> columns = columns();
+    RowCodec codec = new RowCodec(columns);
+    Random random = new Random(1);
+    for (int round = 0; round < 2000; round++) {
+      Object[] before = new Object[columns.size()];
+      for (int i = 0; i < before.length; i++) {
+        before[i] = valueOrNull(columns.get(i), random);
+      }
+      int column = random.nextInt(before.length);
+      Object[] after = before.clone();
+      after[column] = valueOrNull(columns.get(column), random);
+      byte[] stored = codec.encode(before, HEADROOM);
+      byte[] encoded = codec.encode(after, HEADROOM);
+      boolean fits =
+          before[column] != null && after[column] != null && encoded.length == stored.length;
+      assertThat(codec.overwritten(stored, HEADROOM, new int[] {column}, after))
+          .as("round %d", round)
+          .isEqualTo(fits ? encoded : null);
+      assertThat(stored).isEqualTo(codec.encode(before, HEADROOM));
+    }
+  }
+
+  private static Object valueOrNull(ColumnDef column, Random random) {
+    return random.nextInt(8) == 0 ? null : CodecSamples.value(column.type(), random);
+  }
+
+  @Test
   void columnsAddedLaterReadAsNull() {
     List<ColumnDef> columns = columns();
     byte[] encoded = new RowCodec(columns.subList(0, 3)).encode(new Object[] {1L, 2L, null}, 0);

@@ -154,6 +154,26 @@ class BulkWriteTest {
   }
 
   @Test
+  void assigningAColumnKeepsTheOthersAlsoIfTheRowLeavesItsBatch() {
+    byte[] payload = new byte[200];
+    payload[150] = 1;
+    Transaction writer = begin(engine);
+    Table table = open(engine, writer);
+    List<Row> rows =
+        LongStream.rangeClosed(1, ROWS).mapToObj(id -> locked(engine, writer, id)).toList();
+    table.update(writer, rows.get(99), row(100)); // The batch then finds an unexpected version.
+    RowBatch batch = batch(writer);
+    rows.forEach(row -> batch.assign(row, new int[] {2}, new Object[] {null, null, payload}));
+    batch.finish();
+    for (long id = 1; id <= ROWS; id++) {
+      assertThat(locked(engine, writer, id).toArray()).containsExactly(id, row(id)[1], payload);
+    }
+    writer.commit();
+    restart(new Random(1));
+    run(engine, t -> assertThat(locked(engine, t, ROWS).get(2)).isEqualTo(payload));
+  }
+
+  @Test
   void aRollbackLogsEachLeafOnce() {
     Transaction writer = begin(engine);
     long forward = redoOf(() -> change(writer, ROWS, BulkWriteTest::negateN).finish());

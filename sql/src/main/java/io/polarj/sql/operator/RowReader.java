@@ -1,6 +1,9 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.Row;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Decodes selected columns of a stored row, writing column c to field {@code offset + c}. A raw
@@ -10,6 +13,20 @@ import io.polarj.engine.api.Row;
  */
 public record RowReader(
     int width, int offset, int[] columns, boolean[] raw, int filtered, boolean handle) {
+  /** Decodes only the columns of the condition, and those that are {@code needed}. */
+  RowReader only(IntPredicate needed) {
+    int[] kept =
+        IntStream.range(0, columns.length)
+            .filter(i -> i < filtered || needed.test(columns[i]))
+            .toArray();
+    boolean[] keptRaw = new boolean[kept.length];
+    for (int i = 0; i < kept.length; i++) {
+      keptRaw[i] = raw[kept[i]];
+    }
+    int[] keptColumns = Arrays.stream(kept).map(i -> columns[i]).toArray();
+    return new RowReader(width, offset, keptColumns, keptRaw, filtered, handle);
+  }
+
   void readFiltered(Row row, Object[] values) {
     read(row, values, 0, filtered);
   }

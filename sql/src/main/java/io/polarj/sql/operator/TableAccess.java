@@ -16,6 +16,7 @@ import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.value.geometry.GeometryType;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -60,6 +61,30 @@ public record TableAccess(
 
   public boolean point() {
     return type == AccessType.POINT;
+  }
+
+  /** The same access, but the columns that are not {@code needed} may stay null. */
+  public TableAccess decodingOnly(IntPredicate needed) {
+    return new TableAccess(
+        table,
+        def,
+        alias,
+        index,
+        type,
+        keys,
+        partitions,
+        search,
+        union,
+        reverse,
+        indexOnly,
+        tableScan,
+        mode,
+        updates,
+        reader.only(needed),
+        residual,
+        estimatedRows,
+        keyUse,
+        impossible);
   }
 
   /** The indexes that are read. */

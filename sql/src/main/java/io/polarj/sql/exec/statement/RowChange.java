@@ -112,7 +112,8 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
     return actsOnUnchangedRows();
   }
 
-  private boolean actsOnUnchangedRows() {
+  /** Whether the table has triggers or generated columns. */
+  boolean actsOnUnchangedRows() {
     return hasTriggers() || table.columns().stream().anyMatch(ColumnDef::generated);
   }
 

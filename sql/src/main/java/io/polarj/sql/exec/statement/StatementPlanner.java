@@ -413,11 +413,13 @@ public final class StatementPlanner {
         !Store.of(def).has(Capability.MOVES_DURING_SCAN) || StoredCalls.in(update.source())
             ? Integer.MAX_VALUE
             : MOVED_ROWS_READ_AHEAD;
+    PartialUpdate partial = PartialUpdate.of(source, update.assignments(), target, change);
     return new UpdatePlan(
         basis(update, context, origin),
         target,
-        source,
+        partial == null ? source : partial.source(),
         change,
+        partial == null ? null : partial.assigned(),
         readsItself ? Integer.MAX_VALUE : moves(source, change, context) ? movedAhead : 0,
         list.hoisted().stream().map(node -> expression(node, context)).toList(),
         list.readsTable(),

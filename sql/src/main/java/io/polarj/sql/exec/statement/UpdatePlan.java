@@ -19,12 +19,15 @@ import java.util.List;
  * values of a row are computed just before it is stored, so that functions see the earlier changes.
  * The {@code hoisted} subqueries run while the rows are read. If another subquery in SET reads the
  * target table, {@code computesAhead} is set and all new values are also computed then.
+ *
+ * @param assigned the columns that a {@link PartialUpdate} writes, and otherwise null
  */
 public record UpdatePlan(
     Basis basis,
     WriteTarget target,
     PlanNode source,
     RowChange change,
+    int[] assigned,
     int readAhead,
     List<Expr> hoisted,
     boolean computesAhead,
@@ -102,15 +105,16 @@ public record UpdatePlan(
 
   /** Returns the number of changed rows. */
   private int store(Object[] computed, TableWriter writer, Execution execution) {
-    return computed.length > 0
-            && change.write(
-                writer,
-                (Row) computed[0],
-                (Object[]) computed[1],
-                execution.session(),
-                target.ignore())
-        ? 1
-        : 0;
+    if (computed.length == 0) {
+      return 0;
+    }
+    Row current = (Row) computed[0];
+    Object[] values = (Object[]) computed[1];
+    boolean written =
+        assigned == null
+            ? change.write(writer, current, values, execution.session(), target.ignore())
+            : writer.assign(current, assigned, values);
+    return written ? 1 : 0;
   }
 
   public TableDef table() {

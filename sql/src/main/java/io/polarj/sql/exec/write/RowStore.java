@@ -206,6 +206,16 @@ final class RowStore {
     }
   }
 
+  /** See {@link RowBatch#assign}. */
+  void assign(Row before, int[] columns, Object[] values) {
+    if (logsRows() || hasForeignKeys()) {
+      update(before, before.with(columns, values));
+    } else {
+      activity.updated.increment();
+      batch.assign(before, columns, values);
+    }
+  }
+
   void delete(Row row) {
     activity.deleted.increment();
     updating = false;

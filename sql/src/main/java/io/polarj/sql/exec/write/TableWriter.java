@@ -146,6 +146,19 @@ public final class TableWriter {
     });
   }
 
+  /**
+   * Like {@link #update}, but {@code values} may lack the columns that keep their value. The table
+   * must have no triggers, checks or generated columns.
+   */
+  public boolean assign(Row current, int[] columns, Object[] values) {
+    return write(() -> {
+      execution.session().statistics().increment(StatusCounter.HANDLER_UPDATE);
+      store.assign(current, columns, values);
+      ids.updated(current, values);
+      return true;
+    });
+  }
+
   /** For REPLACE: overwrites a row with a checked new one, and fires no trigger. */
   public void overwrite(Row existing, Object[] row) {
     execution.session().statistics().increment(StatusCounter.HANDLER_UPDATE);
