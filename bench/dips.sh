@@ -1,23 +1,26 @@
 #!/usr/bin/env bash
 # Plots each second of oltp_write_only on a new one-process cluster, beside what may slow it down.
 #   bench/dips.sh DIRECTORY [HOME]
-# HOME is the build to measure, by default this one. DIRECTORY gets seconds.txt and plot.svg. Needs
-# sysbench, curl and gnuplot. Environment, with defaults: ROWS=400000 TIME=300 WARMUP=60 PORT=3406.
+# HOME is the build to measure, by default this one. DIRECTORY gets seconds.txt, summary.txt and
+# plot.svg. Needs sysbench, curl and gnuplot.
+# Environment, with defaults: ROWS=400000 TIME=300 WARMUP=60 PORT=3406.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bench/cluster-functions"
 [ $# -ge 1 ] || { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
 directory=$(realpath -m -- "$1") build=$(realpath "${2:-$home}") port=${PORT:-3406}
-data=$directory/data
+data=$directory/data time=${TIME:-300} warmup=${WARMUP:-60}
+[ "$time" -gt "$warmup" ] || { echo "TIME must exceed WARMUP, which is $warmup." >&2; exit 2; }
 mkdir -p "$directory"
 
-load() {
-  sysbench oltp_write_only --mysql-host=127.0.0.1 --mysql-port="$port" --mysql-user=root \
-    --mysql-db=bench --tables=4 --table-size=$((${ROWS:-400000} / 4)) --rand-type=uniform "$@"
-}
+load=(sysbench oltp_write_only --mysql-host=127.0.0.1 --mysql-port="$port" --mysql-user=root
+  --mysql-db=bench --tables=4 --table-size=$((${ROWS:-400000} / 4)) --rand-type=uniform)
 
-# Totals: bytes of files and of disk checkpoints, flushed pages, and ms of GC pauses and steal.
+# Totals: µs of time and of the client's CPU time, bytes of files and of disk checkpoints, flushed
+# pages, and ms of GC pauses and steal.
 counters() {
+  awk -v now="$(date +%s%6N)" '{ ns += $1 } END { printf "%.0f %.0f ", now, ns / 1000 }' \
+    "/proc/$client"/task/*/schedstat
   curl -fsS --max-time 30 "http://127.0.0.1:$((port + 181))/metrics" | awk '
     /^polarj_db_volume_used_bytes/ { used = $2 }
     /^polarj_disk_written_bytes.*"checkpoints"/ { checkpoints += $NF }
@@ -32,19 +35,25 @@ trap 'remove_cluster "$build" "$data"' EXIT
 JAVA_TOOL_OPTIONS="-Xlog:gc:file=$data.gc::filecount=0" \
   start_cluster "$build" "$directory/caches" "$data" "$port"
 "$build/bin/polarj" sql --data "$data" -e 'CREATE DATABASE bench' >/dev/null
-load --threads=4 prepare >/dev/null
-load --threads=16 --time="${TIME:-300}" --report-interval=1 run |
-  while read -r _ second _ _ _ label rate _; do
-    [ "$label" != tps: ] || echo "${second%s} $rate $(counters)"
-  done |
-  awk 'NR > 1 {
+"${load[@]}" --threads=4 prepare >/dev/null
+
+# The client runs a little longer, so that its threads still exist in the last second.
+exec {reports}< <(exec "${load[@]}" --threads=16 --time=$((time + 2)) --report-interval=1 run)
+client=$!
+while read -r -u "$reports" _ second _ _ _ label rate _; do
+  [ "$label" != tps: ] || [ "${second%s}" -gt "$time" ] || echo "${second%s} $rate $(counters)"
+done |
+  awk 'NR == 1 {
+      print "second rate elapsed_us client_us file_bytes checkpoint_bytes pages gc_ms steal_ms"
+    }
+    NR > 1 {
       printf "%d %d", $1, $2
       for (i = 3; i <= NF; i++) printf " %.0f", ($i > last[i] ? $i - last[i] : 0)
       print ""
     }
     { split($0, last) }' >"$directory/seconds.txt"
+wait "$client" || { echo "sysbench failed, so the run is incomplete." >&2; exit 1; }
 
 cd "$directory"
-awk -v warmup="${WARMUP:-60}" '$1 > warmup { n++; sum += $2; if (n == 1 || $2 < worst) worst = $2 }
-  END { printf "%.0f per second; the worst second has %.2f of that\n", sum / n, worst * n / sum }' seconds.txt
-gnuplot "$home/bench/dips.gnuplot" >plot.svg
+gnuplot -e "warmup = $warmup" "$home/bench/dips.gnuplot" >plot.svg
+cat summary.txt
