@@ -5,13 +5,17 @@
 # plot.svg. Needs sysbench, curl and gnuplot.
 # Environment, with defaults: ROWS=400000 TIME=300 WARMUP=60 PORT=3406.
 set -euo pipefail
+shopt -s inherit_errexit
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bench/cluster-functions"
 [ $# -ge 1 ] || { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
 directory=$(realpath -m -- "$1") build=$(realpath "${2:-$home}") port=${PORT:-3406}
 data=$directory/data time=${TIME:-300} warmup=${WARMUP:-60}
-[ "$time" -gt "$warmup" ] || { echo "TIME must exceed WARMUP, which is $warmup." >&2; exit 2; }
+[[ "$time $warmup" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] && [ "$time" -gt "$warmup" ] ||
+  { echo "TIME and WARMUP must be positive integers, and TIME must be the larger." >&2; exit 2; }
+[ ! -e "$data" ] || { echo "$data exists. Stop the server that uses it, and delete it." >&2; exit 1; }
 mkdir -p "$directory"
+rm -f "$directory"/{seconds.txt,summary.txt,plot.svg}
 
 load=(sysbench oltp_write_only --mysql-host=127.0.0.1 --mysql-port="$port" --mysql-user=root
   --mysql-db=bench --tables=4 --table-size=$((${ROWS:-400000} / 4)) --rand-type=uniform)
@@ -30,19 +34,29 @@ counters() {
   awk '$1 == "cpu" { print 10 * $9 }' /proc/stat
 }
 
+# Prints the rate and the totals of each second. The client has no time limit, so that its threads
+# still exist for the last sample.
+sample() {
+  local reports second=0 label rate totals
+  exec {reports}< <(exec "${load[@]}" --threads=16 --time=0 --report-interval=1 run)
+  client=$!
+  trap '[ ! -e "/proc/$client" ] || kill "$client"' EXIT
+  while [ "$second" -lt "$time" ]; do
+    read -r -t 60 -u "$reports" _ _ _ _ _ label rate _ ||
+      { echo "sysbench stopped reporting after $second seconds." >&2; exit 1; }
+    [ "$label" = tps: ] || continue
+    totals=$(counters)
+    echo "$((++second)) $rate $totals"
+  done
+}
+
 prepare_caches "$build" "$directory/caches"
 trap 'remove_cluster "$build" "$data"' EXIT
-JAVA_TOOL_OPTIONS="-Xlog:gc:file=$data.gc::filecount=0" \
+JAVA_TOOL_OPTIONS="\"-Xlog:gc:file=$data.gc::filecount=0\"" \
   start_cluster "$build" "$directory/caches" "$data" "$port"
 "$build/bin/polarj" sql --data "$data" -e 'CREATE DATABASE bench' >/dev/null
 "${load[@]}" --threads=4 prepare >/dev/null
-
-# The client runs a little longer, so that its threads still exist in the last second.
-exec {reports}< <(exec "${load[@]}" --threads=16 --time=$((time + 2)) --report-interval=1 run)
-client=$!
-while read -r -u "$reports" _ second _ _ _ label rate _; do
-  [ "$label" != tps: ] || [ "${second%s}" -gt "$time" ] || echo "${second%s} $rate $(counters)"
-done |
+sample |
   awk 'NR == 1 {
       print "second rate elapsed_us client_us file_bytes checkpoint_bytes pages gc_ms steal_ms"
     }
@@ -52,7 +66,6 @@ done |
       print ""
     }
     { split($0, last) }' >"$directory/seconds.txt"
-wait "$client" || { echo "sysbench failed, so the run is incomplete." >&2; exit 1; }
 
 cd "$directory"
 gnuplot -e "warmup = $warmup" "$home/bench/dips.gnuplot" >plot.svg
