@@ -27,7 +27,9 @@ set style data impulses
 plot file using "second":"rate" with lines title "Transactions per second", \
   file using "second":(adjusted_rate(0)) with lines title "At constant machine speed"
 plot file using "second":(1e6 * client_share(0) / column("rate")) with lines \
-  title "The client's CPU time per transaction, µs"
+  title "The client's CPU time per transaction, µs", \
+  file using "second":(1000 * column("write_ms") / column("writes")) with lines \
+  title "The disk's time per write, µs"
 plot file using "second":(floor(column("file_bytes") / redo_file)) linewidth 3 title "New redo files", \
   file using "second":((floor(column("file_bytes")) % redo_file) / 2.0**20) \
   title "Growth of undo and tables, MiB"

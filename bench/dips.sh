@@ -21,7 +21,7 @@ load=(sysbench oltp_write_only --mysql-host=127.0.0.1 --mysql-port="$port" --mys
   --mysql-db=bench --tables=4 --table-size=$((${ROWS:-400000} / 4)) --rand-type=uniform)
 
 # Totals: µs of time and of the client's CPU time, bytes of files and of disk checkpoints, flushed
-# pages, and ms of GC pauses and steal.
+# pages, ms of GC pauses and steal, and the machine's disk writes and their ms.
 counters() {
   awk -v now="$(date +%s%6N)" '{ ns += $1 } END { printf "%.0f %.0f ", now, ns / 1000 }' \
     "/proc/$client"/task/*/schedstat
@@ -31,7 +31,8 @@ counters() {
     /^polarj_db_innodb_buffer_pool_pages_flushed/ { pages += $2 }
     END { printf "%.0f %.0f %d ", used, checkpoints, pages }'
   awk '/ Pause / { ms += $NF } END { printf "%d ", ms }' "$data.gc"
-  awk '$1 == "cpu" { print 10 * $9 }' /proc/stat
+  awk '$1 == "cpu" { printf "%d ", 10 * $9 }' /proc/stat
+  awk '{ writes += $8; ms += $11 } END { printf "%.0f %.0f", writes, ms }' /proc/diskstats
 }
 
 # Prints the rate and the totals of each second. The client has no time limit, so that its threads
@@ -58,7 +59,8 @@ JAVA_TOOL_OPTIONS="\"-Xlog:gc:file=$data.gc::filecount=0\"" \
 "${load[@]}" --threads=4 prepare >/dev/null
 sample |
   awk 'NR == 1 {
-      print "second rate elapsed_us client_us file_bytes checkpoint_bytes pages gc_ms steal_ms"
+      print "second rate elapsed_us client_us file_bytes checkpoint_bytes pages gc_ms steal_ms",
+        "writes write_ms"
     }
     NR > 1 {
       printf "%d %d", $1, $2
