@@ -2,7 +2,7 @@
 name: polarj
 
 x-container: &container
-  image: ${POLARJ_IMAGE:-polarj:0.5.0}
+  image: ${POLARJ_IMAGE:-polarj:0.6.0}
   read_only: true
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]

@@ -1,5 +1,5 @@
 # The image from deploy/image/build, in a registry that the nodes can reach.
-image: polarj:0.5.0
+image: polarj:0.6.0
 imagePullSecrets: []
 
 # Each pod's volume. Kubernetes fixes both values at the installation.

@@ -12,9 +12,10 @@ public enum FormatLevel {
   V0_2(0, "0.2"),
   V0_3(3, "0.3"),
   V0_4(4, "0.4"),
-  V0_5(5, "0.5");
+  V0_5(5, "0.5"),
+  V0_6(6, "0.6");
 
-  public static final FormatLevel NEWEST = V0_5;
+  public static final FormatLevel NEWEST = V0_6;
 
   private final int code;
   private final String release;
