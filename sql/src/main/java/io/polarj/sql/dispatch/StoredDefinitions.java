@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps what release 0.4 cannot parse or evaluate out of tables, views and stored programs, until
- * an upgrade can no longer be rolled back.
+ * Keeps what earlier releases cannot parse or evaluate out of tables, views and stored programs,
+ * until an upgrade can no longer be rolled back.
  */
 @NullMarked
 final class StoredDefinitions {
@@ -27,7 +27,7 @@ final class StoredDefinitions {
         statement instanceof Statement.Ddl
             || statement instanceof ViewCommand
             || statement instanceof ProgramDdl;
-    if (stores && !engine.formatLevel().atLeast(FormatLevel.V0_5)) {
+    if (stores && !engine.formatLevel().atLeast(FormatLevel.NEWEST)) {
       if (CharsetVariables.isNew(session.variable(CharsetVariables.CHARACTER_SET_CLIENT))) {
         engine.requireFormat(FormatLevel.V0_5, "A definition from a client that uses dec8");
       }

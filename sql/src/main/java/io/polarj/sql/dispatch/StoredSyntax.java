@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** The syntax that release 0.4 cannot parse. See {@link StoredDefinitions}. */
+/** The syntax that earlier releases cannot parse. See {@link StoredDefinitions}. */
 @NullMarked
 final class StoredSyntax {
   /** The patterns match tokens in upper case, with a space before and after each. */
-  private static final Map<String, Pattern> FEATURES =
+  private static final Map<String, Pattern> SINCE_0_5 =
       Map.of(
           "an XML function",
           Pattern.compile("(?<! \\.) (EXTRACTVALUE|UPDATEXML) \\("),
@@ -41,14 +41,23 @@ final class StoredSyntax {
               """,
               Pattern.COMMENTS));
 
+  private static final Map<String, Pattern> SINCE_0_6 =
+      Map.of("an ODBC escape such as {fn ...}", Pattern.compile(" \\{ (?!(D|T|TS|OJ) )"));
+
   private StoredSyntax() {}
 
   static void requireFormat(List<Token> tokens, Engine engine) {
     String text =
         tokens.stream().map(StoredSyntax::spelling).collect(Collectors.joining(" ", " ", " "));
-    FEATURES.forEach((feature, pattern) -> {
+    require(FormatLevel.V0_5, SINCE_0_5, text, engine);
+    require(FormatLevel.V0_6, SINCE_0_6, text, engine);
+  }
+
+  private static void require(
+      FormatLevel level, Map<String, Pattern> features, String text, Engine engine) {
+    features.forEach((feature, pattern) -> {
       if (pattern.matcher(text).find()) {
-        engine.requireFormat(FormatLevel.V0_5, "A definition with " + feature);
+        engine.requireFormat(level, "A definition with " + feature);
       }
     });
   }

@@ -178,7 +178,7 @@ public final class Digest {
     } else if (operator.equals(",")) {
       literal[depth] |= typedByArgument.get(depth);
     }
-    signAllowed = !operator.equals(")");
+    signAllowed = !operator.equals(")") && !operator.equals("}");
     afterAsOrComma = operator.equals(",");
     typeWord = false;
     literalNext = operator.startsWith("->") || operator.equals("{");

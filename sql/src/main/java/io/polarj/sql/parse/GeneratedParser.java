@@ -34,8 +34,9 @@ final class GeneratedParser {
   GeneratedParser(Outline outline, List<Token> tokens, ParserOptions options) {
     this.sql = outline.text();
     this.tokens = tokens;
-    checkNesting(tokens);
-    this.partitions = PartitionSyntax.of(outline, tokens, options);
+    List<Token> unescaped = OdbcEscapes.asParentheses(tokens, options.modes());
+    checkNesting(unescaped);
+    this.partitions = PartitionSyntax.of(outline, unescaped, options);
     this.source = new MySqlTokenSource(sql, partitions.rest(), options, outline);
     this.parser = new SqlParserImpl(source);
     parser.setUnquotedCasing(Casing.UNCHANGED);

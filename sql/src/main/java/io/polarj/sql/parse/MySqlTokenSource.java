@@ -565,7 +565,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
     }
     Token token = before(1);
     return switch (token.kind()) {
-      case OPERATOR -> token.text().equals(")");
+      case OPERATOR -> token.text().equals(")") || token.text().equals("}");
       case WORD ->
           !token.isReserved()
               || switch (token.upper()) {

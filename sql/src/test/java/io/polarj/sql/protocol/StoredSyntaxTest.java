@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Definitions that release 0.4 could not read wait for the end of the upgrade. */
+/** Definitions that an earlier release could not read wait for the end of the upgrade. */
 @NullMarked
 final class StoredSyntaxTest {
   private static final List<String> NEW =
@@ -33,6 +33,11 @@ final class StoredSyntaxTest {
           "SET collation_server = dec8_bin",
           "SET NAMES dec8");
 
+  private static final List<String> NEW_IN_0_6 =
+      List.of(
+          "CREATE TABLE e1 (a INT, b INT AS ({fn ABS(a)}))",
+          "CREATE PROCEDURE e2() DO {fn ABS(1)}");
+
   @Test
   void onlyTheNewSyntaxWaits(@TempDir Path directory) throws IOException {
     try (ServerFixture server = ServerFixture.start(directory, FormatLevel.V0_4);
@@ -47,6 +52,13 @@ final class StoredSyntaxTest {
       }
       server.engine.raiseFormatLevel(FormatLevel.V0_5);
       for (String sql : NEW) {
+        root.run(sql);
+      }
+      for (String sql : NEW_IN_0_6) {
+        assertThat(root.query(sql).message()).as(sql).contains("polarj upgrade finalize");
+      }
+      server.engine.raiseFormatLevel(FormatLevel.V0_6);
+      for (String sql : NEW_IN_0_6) {
         root.run(sql);
       }
     }

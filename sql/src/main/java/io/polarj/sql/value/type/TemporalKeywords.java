@@ -12,25 +12,44 @@ public final class TemporalKeywords {
 
   /** The type of {@code DATE 'text'} and the like. Throws error 1525 if the text is invalid. */
   public static ColumnType literal(String word, String text, boolean allowsInvalidDates) {
-    if (word.equalsIgnoreCase("TIME")) {
-      TemporalParser.ParsedTime time = TemporalParser.time(text);
-      if (time == null
-          || time.truncated()
-          || time.date() != null
-          || time.value().abs().toHours() > 838) {
-        throw SqlError.WRONG_TEMPORAL_VALUE.with("TIME", text);
-      }
-      return MySqlTypes.temporal(TypeKind.TIME, time.fractionDigits());
-    }
-    TypeKind kind = word.equalsIgnoreCase("DATE") ? TypeKind.DATE : TypeKind.DATETIME;
-    TemporalParser.ParsedDate date = TemporalParser.date(text);
-    if (date == null
-        || date.truncated()
-        || (date.fields().isPastEndOfMonth() && !allowsInvalidDates)
-        || date.hasTime() != (kind == TypeKind.DATETIME)) {
+    TypeKind kind =
+        word.equalsIgnoreCase("TIME")
+            ? TypeKind.TIME
+            : word.equalsIgnoreCase("DATE") ? TypeKind.DATE : TypeKind.DATETIME;
+    ColumnType type = typeOf(kind, text, allowsInvalidDates);
+    if (type == null) {
       throw SqlError.WRONG_TEMPORAL_VALUE.with(kind, text);
     }
-    return MySqlTypes.temporal(kind, date.fractionDigits());
+    return type;
+  }
+
+  /** The type of the ODBC escape {@code {name 'text'}}, or null if the text remains a string. */
+  public static ColumnType escaped(String name, String text, boolean allowsInvalidDates) {
+    return switch (name) {
+      case "d" -> typeOf(TypeKind.DATE, text, allowsInvalidDates);
+      case "t" -> typeOf(TypeKind.TIME, text, allowsInvalidDates);
+      case "ts" -> typeOf(TypeKind.DATETIME, text, allowsInvalidDates);
+      default -> null;
+    };
+  }
+
+  private static ColumnType typeOf(TypeKind kind, String text, boolean allowsInvalidDates) {
+    if (kind == TypeKind.TIME) {
+      TemporalParser.ParsedTime time = TemporalParser.time(text);
+      return time == null
+              || time.truncated()
+              || time.date() != null
+              || time.value().abs().toHours() > 838
+          ? null
+          : MySqlTypes.temporal(kind, time.fractionDigits());
+    }
+    TemporalParser.ParsedDate date = TemporalParser.date(text);
+    return date == null
+            || date.truncated()
+            || (date.fields().isPastEndOfMonth() && !allowsInvalidDates)
+            || date.hasTime() != (kind == TypeKind.DATETIME)
+        ? null
+        : MySqlTypes.temporal(kind, date.fractionDigits());
   }
 
   /** Returns a unit such as DAY or HOUR_MINUTE, or null if the word is not a unit. */
