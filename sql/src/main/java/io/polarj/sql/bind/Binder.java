@@ -193,6 +193,7 @@ public final class Binder {
         field.name(),
         origin.originalTable().isEmpty() ? "" : origin.originalName(),
         type,
+        origin.reported(),
         flags);
   }
 }

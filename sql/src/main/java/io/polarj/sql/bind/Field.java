@@ -2,6 +2,7 @@ package io.polarj.sql.bind;
 
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ReportedType;
 import org.apache.calcite.rel.type.RelDataType;
 
 /**
@@ -9,13 +10,16 @@ import org.apache.calcite.rel.type.RelDataType;
  * a computed column.
  */
 record Field(String name, RelDataType type, ResultColumn origin) {
+  /** A field that is reported as a table's column of its type. */
   static Field computed(String name, RelDataType type) {
-    return computed(name, type, 0);
+    return computed(name, type, ReportedType.ofColumn(MySqlTypes.columnType(type)), 0);
   }
 
-  static Field computed(String name, RelDataType type, int flags) {
+  static Field computed(String name, RelDataType type, ReportedType reported, int flags) {
     return new Field(
-        name, type, new ResultColumn("", "", "", name, "", MySqlTypes.columnType(type), flags));
+        name,
+        type,
+        new ResultColumn("", "", "", name, "", MySqlTypes.columnType(type), reported, flags));
   }
 
   /** The same field as one that an outer join or an aggregation can fill with NULL. */

@@ -165,6 +165,7 @@ final class FromBinder {
                         field.name(),
                         field.name(),
                         field.origin().type(),
+                        field.origin().reported(),
                         stored
                             ? ColumnFlags.materialized(field.origin().flags())
                             : field.origin().flags())))
@@ -277,6 +278,7 @@ final class FromBinder {
                   name,
                   origin.originalName(),
                   origin.type(),
+                  origin.reported(),
                   stored ? ColumnFlags.materialized(origin.flags()) : origin.flags())));
     }
     return FromResult.of(result.rel(), new Source("", alias, 0, fields));

@@ -5,6 +5,7 @@ import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ReportedType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -118,6 +119,7 @@ final class QueryBinder {
     List<Field> fields =
         bind.validator.rowType(operation).getFieldList().stream()
             .map(field -> Field.computed(field.getName(), field.getType()))
+            .map(QueryBinder::withoutDisplayWidth)
             .toList();
     List<RelNode> inputs = List.of(aligned(left, fields), aligned(right, fields));
     boolean all = ((SqlSetOperator) operation.getOperator()).isAll();
@@ -128,6 +130,13 @@ final class QueryBinder {
           default -> LogicalIntersect.create(inputs, all);
         };
     return new QueryResult(rel, fields);
+  }
+
+  private static Field withoutDisplayWidth(Field field) {
+    ReportedType type = field.origin().reported();
+    return type.isInteger() && field.origin().type() != MySqlTypes.TRUTH
+        ? Field.computed(field.name(), field.type(), type.asOperand(), 0)
+        : field;
   }
 
   private RelNode aligned(QueryResult branch, List<Field> fields) {

@@ -1,6 +1,7 @@
 package io.polarj.sql.bind;
 
 import com.google.common.collect.ImmutableSet;
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.bind.validate.ColumnName;
 import io.polarj.sql.bind.validate.Expressions;
@@ -10,6 +11,8 @@ import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ReportedType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -229,7 +232,13 @@ final class SelectBinder {
     int field = expression instanceof SqlIdentifier id ? output.find(ColumnName.of(id)) : -1;
     projected.add(node);
     if (field < 0) {
-      fields.add(Field.computed(name, node.getType(), ColumnFlags.of(expression, node)));
+      int flags = ColumnFlags.of(expression, node);
+      ColumnType type = MySqlTypes.columnType(node.getType());
+      ReportedType reported =
+          (flags & ResultColumn.EXPRESSION) == 0
+              ? ReportedType.ofColumn(type)
+              : ReportedType.ofValues(type);
+      fields.add(Field.computed(name, node.getType(), reported, flags));
     } else {
       fields.add(new Field(name, node.getType(), origin(field)));
     }

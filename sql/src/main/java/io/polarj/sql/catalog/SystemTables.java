@@ -35,10 +35,11 @@ import java.util.stream.Stream;
  * columns of one type, or the primary key, and may continue with a deeper indentation:
  *
  * <pre>
- *   name, ...: type [unsigned] [collation] [NOT NULL] [DEFAULT value]
+ *   name, ...: type [unsigned] [collation] [NOT NULL] [DEFAULT value] [READ AS type]
  *   PRIMARY KEY: name, ...
  * </pre>
  *
+ * READ AS gives the type in which a query of MySQL returns the column, if the declared one differs.
  * The names of tables that MySQL lacks begin with POLARJ_ or XENGINE_, in either case.
  */
 public final class SystemTables {
@@ -55,9 +56,11 @@ public final class SystemTables {
     for (String schema : SystemSchemas.names()) {
       for (String paragraph : read(schema).split("\n\n", -1)) {
         if (!paragraph.startsWith("#")) {
-          TableDef table = parse(schema, paragraph.replace("\n      ", " ").lines().toList());
+          String text = paragraph.replace("\n      ", " ");
+          TableDef table = parse(schema, text.replaceAll(" READ AS .*", "").lines().toList());
+          TableDef read = parse(schema, text.replaceAll(": .* READ AS", ":").lines().toList());
           DECLARED.put(key(schema, table.name()), table);
-          QUERIED.put(key(schema, table.name()), withoutConstraints(table));
+          QUERIED.put(key(schema, table.name()), withoutConstraints(read));
         }
       }
     }

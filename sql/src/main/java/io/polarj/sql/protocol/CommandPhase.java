@@ -205,6 +205,7 @@ public final class CommandPhase implements AutoCloseable {
       PacketReader in = new PacketReader(packet.payload());
       int command = in.readByte();
       count(command);
+      session.statement().commandReceived();
       Discard discard = admit(packet);
       // The client reads no reply to the first three, so they must not send an error either.
       switch (command) {

@@ -104,6 +104,11 @@ public final class CurrentStatement {
     }
   }
 
+  /** Restarts the idle time of the process list, for a command that may run no statement. */
+  public void commandReceived() {
+    sinceMillis = clock.wallMillis();
+  }
+
   /** Between statements, shows one that a replica runs for this session. Null ends that. */
   public void runsElsewhere(String node, String sql, long elapsedMillis) {
     text = sql;

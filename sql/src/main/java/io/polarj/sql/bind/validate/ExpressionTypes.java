@@ -168,6 +168,7 @@ final class ExpressionTypes {
         switch (variable.value()) {
           case String _ -> MySqlTypes.string(Integer.MAX_VALUE, DEFAULT);
           case byte[] _ -> MySqlTypes.binary(Integer.MAX_VALUE);
+          case Long _ -> NumericTypes.bigint(variable.unsigned());
           case null, default -> valueType(variable.value());
         };
     return strings.userVariable(type, variable.collation());

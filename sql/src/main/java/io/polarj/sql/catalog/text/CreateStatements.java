@@ -5,6 +5,7 @@ import io.polarj.engine.schema.CheckConstraint;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexOptions;
@@ -13,10 +14,6 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableOptions;
-import io.polarj.sql.lex.Lexer;
-import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.metadata.variable.SqlMode;
-import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.value.geometry.GeometryType;
@@ -31,21 +28,18 @@ import java.util.regex.Pattern;
 
 /** Prints the statements of SHOW CREATE TABLE and SHOW CREATE DATABASE, which dumps consist of. */
 public final class CreateStatements {
-  private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_$]*");
   private static final Pattern HEX_OF_ASCII = Pattern.compile("0x(?:[0-7][0-9A-F])++");
 
   private final Catalog catalog;
   private final Session session;
   private final ZoneId zone;
-  private final String quote;
-  private final boolean alwaysQuote;
+  private final NameQuoting quoting;
 
   public CreateStatements(Catalog catalog, Session session) {
     this.catalog = catalog;
     this.session = session;
     this.zone = session.timeZone();
-    this.quote = session.sqlMode(SqlMode.ANSI_QUOTES) ? "\"" : "`";
-    this.alwaysQuote = session.variable(Variables.SQL_QUOTE_SHOW_CREATE);
+    this.quoting = NameQuoting.of(session);
   }
 
   public String createDatabase(String schema, boolean ifNotExists) {
@@ -75,9 +69,9 @@ public final class CreateStatements {
     for (IndexDef index : TableDescription.orderedIndexes(table)) {
       lines.add("  " + indexLine(table, index));
     }
-    table
-        .foreignKeys()
-        .forEach(key -> lines.add("  " + ForeignKeyText.definition(key, table.schema())));
+    for (ForeignKey key : table.foreignKeys()) {
+      lines.add("  " + quoting.requote(ForeignKeyText.definition(key, table.schema())));
+    }
     for (CheckConstraint check : table.checks()) {
       String enforcement = check.enforced() ? "" : " /*!80016 NOT ENFORCED */";
       lines.add(
@@ -111,7 +105,7 @@ public final class CreateStatements {
       }
     }
     if (Partitioning.of(table) != null) {
-      text.append('\n').append(new PartitionText(table, quote).clause());
+      text.append('\n').append(new PartitionText(table, quoting).clause());
     }
     return text.toString();
   }
@@ -216,10 +210,6 @@ public final class CreateStatements {
   }
 
   private String name(String name) {
-    boolean bare =
-        !alwaysQuote
-            && PLAIN_NAME.matcher(name).matches()
-            && Lexer.tokens(name, LexerOptions.DEFAULT).getFirst().isName();
-    return bare ? name : quote + name.replace(quote, quote + quote) + quote;
+    return quoting.name(name);
   }
 }

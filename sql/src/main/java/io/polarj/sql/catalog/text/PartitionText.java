@@ -23,13 +23,13 @@ public final class PartitionText {
 
   private final TableDef table;
   private final Partitioning partitioning;
-  private final String quote;
+  private final NameQuoting quoting;
   private final String comment;
 
-  public PartitionText(TableDef table, String quote) {
+  public PartitionText(TableDef table, NameQuoting quoting) {
     this.table = table;
     this.partitioning = Partitioning.of(table);
-    this.quote = quote;
+    this.quoting = quoting;
     boolean needsMysql55 =
         hasColumns(partitioning.method())
             || usesToSeconds(partitioning.method())
@@ -83,7 +83,7 @@ public final class PartitionText {
   private String level(String keyword, Method method, int count) {
     String function =
         method.expression() != null
-            ? method.expression()
+            ? quoting.requote(method.expression())
             : method.columns().stream().map(this::name).collect(Collectors.joining(","));
     return keyword
         + " BY "
@@ -145,6 +145,6 @@ public final class PartitionText {
         PLAIN_NAME.matcher(name).matches()
             && Lexer.tokens(name, LexerOptions.DEFAULT).getFirst().isName()
             && !Keywords.contains(name.toUpperCase(Locale.ROOT));
-    return bare ? name : quote + name.replace(quote, quote + quote) + quote;
+    return bare ? name : new NameQuoting(quoting.quote(), true).name(name);
   }
 }

@@ -3,12 +3,12 @@ package io.polarj.sql.catalog.text;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
-import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.metadata.event.Event;
 import io.polarj.sql.metadata.program.CreationContext;
 import io.polarj.sql.metadata.program.Routine;
 import io.polarj.sql.metadata.program.RoutineKind;
 import io.polarj.sql.metadata.program.Trigger;
+import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.StringJoiner;
@@ -19,23 +19,23 @@ import org.jspecify.annotations.NullMarked;
 public final class ProgramText {
   private ProgramText() {}
 
-  public static String of(Trigger trigger, TableDef table) {
+  public static String of(Trigger trigger, TableDef table, NameQuoting quoting) {
     return String.join(
         " ",
-        header(trigger.context(), "TRIGGER", trigger.name()),
+        header(trigger.context(), "TRIGGER", trigger.name(), quoting),
         trigger.point().timing(),
         trigger.point().event(),
         "ON",
-        Identifiers.quote(table.name()),
+        quoting.name(table.name()),
         "FOR EACH ROW",
         trigger.body());
   }
 
-  public static String of(Event event) {
+  public static String of(Event event, NameQuoting quoting) {
     Event.Options options = event.options();
     return "%s ON SCHEDULE %s ON COMPLETION %s %s%s DO %s"
         .formatted(
-            header(event.context(), "EVENT", event.name()),
+            header(event.context(), "EVENT", event.name(), quoting),
             event.schedule().toSql(),
             options.onCompletion(),
             options.status().clause(),
@@ -43,10 +43,12 @@ public final class ProgramText {
             event.body());
   }
 
+  /** As in MySQL, the names have the quotes of the routine's own sql_mode. */
   public static String of(Routine routine) {
+    NameQuoting quoting = NameQuoting.of(routine.context().modes().has(SqlMode.ANSI_QUOTES), true);
     StringJoiner lines = new StringJoiner("\n    ", "", "\n" + routine.source().body());
     lines.add(
-        header(routine.context(), routine.kind().name(), routine.name())
+        header(routine.context(), routine.kind().name(), routine.name(), quoting)
             + "("
             + routine.source().parameters()
             + ")"
@@ -83,12 +85,13 @@ public final class ProgramText {
             : " COLLATE " + type.collation().sqlName());
   }
 
-  private static String header(CreationContext context, String kind, String name) {
+  private static String header(
+      CreationContext context, String kind, String name, NameQuoting quoting) {
     return "CREATE DEFINER="
-        + context.definer().toSql()
+        + quoting.requote(context.definer().toSql())
         + " "
         + kind
         + " "
-        + Identifiers.quote(name);
+        + quoting.name(name);
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.admin;
 
+import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.metadata.account.Account;
@@ -73,7 +74,7 @@ public final class AccountStatements {
         new ShowTable()
             .longText("Grants for " + show.user().resolve(session.privileges().account()));
     AccountText.grants(account, session.security().accounts().privileges(account, roles).grants())
-        .forEach(table::row);
+        .forEach(grant -> table.row(NameQuoting.of(session).requote(grant)));
     return table;
   }
 
@@ -82,6 +83,6 @@ public final class AccountStatements {
         session.privileges().allows(Privilege.SELECT, Resource.table("mysql", "user"));
     return new ShowTable()
         .longText("CREATE USER for " + account.name())
-        .row(AccountText.createUser(account, withHash));
+        .row(NameQuoting.of(session).requote(AccountText.createUser(account, withHash)));
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.sql.exec.admin;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.ProgramText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privilege;
@@ -105,7 +106,7 @@ final class ShowPrograms {
     }
     Trigger trigger = TableTriggers.of(table).find(name.name());
     CreationContext context = trigger.context();
-    String definition = ProgramText.of(trigger, table);
+    String definition = ProgramText.of(trigger, table, NameQuoting.of(session));
     return new ShowTable()
         .text("Trigger", "sql_mode")
         .longText("SQL Original Statement")
@@ -154,7 +155,7 @@ final class ShowPrograms {
       throw SqlError.EVENT_DOES_NOT_EXIST.with(name.name());
     }
     CreationContext context = event.context();
-    String definition = ProgramText.of(event);
+    String definition = ProgramText.of(event, NameQuoting.of(session));
     return new ShowTable()
         .text("Event", "sql_mode", "time_zone")
         .longText("Create Event")

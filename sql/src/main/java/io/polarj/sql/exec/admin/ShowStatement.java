@@ -10,6 +10,7 @@ import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.system.CatalogSelection;
 import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.catalog.text.CreateStatements;
+import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.TableDescription;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
@@ -170,7 +171,8 @@ public final class ShowStatement {
         .text("character_set_client", "collation_connection")
         .row(
             view.name(),
-            StoredViews.createStatement(view, session.currentSchema()),
+            NameQuoting.of(session)
+                .requote(StoredViews.createStatement(view, session.currentSchema())),
             view.clientCharset(),
             view.collation());
   }

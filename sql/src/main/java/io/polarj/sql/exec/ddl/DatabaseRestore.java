@@ -8,6 +8,7 @@ import io.polarj.engine.api.RecycleBin;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.bind.validate.ViewExpansion;
 import io.polarj.sql.catalog.system.StoredViews;
+import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.ProgramText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -195,7 +196,7 @@ final class DatabaseRestore {
             steps
                 .settingsOf(event.context())
                 .with(Variables.TIME_ZONE, NamedZone.of(event.schedule().timeZone()));
-        steps.run(schema, ProgramText.of(event), settings, store);
+        steps.run(schema, ProgramText.of(event, NameQuoting.BACKTICKS), settings, store);
       }
       default -> {
         Routine routine = routine(key);

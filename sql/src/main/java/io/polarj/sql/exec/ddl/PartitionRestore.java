@@ -7,6 +7,7 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PartitionNames;
+import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.PartitionText;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
@@ -217,7 +218,7 @@ final class PartitionRestore {
   private void add(Optional<String> successor, List<Integer> added) {
     TableDef changed = with(added);
     Map<String, Integer> positions = positions(Partitioning.of(changed));
-    PartitionText text = new PartitionText(changed, "`");
+    PartitionText text = new PartitionText(changed, NameQuoting.BACKTICKS);
     String sql =
         "ALTER TABLE %s %s (%s)"
             .formatted(

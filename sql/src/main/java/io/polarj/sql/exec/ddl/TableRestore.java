@@ -13,6 +13,7 @@ import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.ProgramText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -323,7 +324,7 @@ final class TableRestore {
     all.add(trigger);
     steps.redefine(
         new TableTriggers(all).attachTo(table),
-        ProgramText.of(trigger, table),
+        ProgramText.of(trigger, table, NameQuoting.BACKTICKS),
         steps.settingsOf(trigger.context()));
   }
 

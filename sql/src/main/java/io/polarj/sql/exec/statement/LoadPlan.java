@@ -41,7 +41,8 @@ public record LoadPlan(LoadData statement, InsertPlan insert, FileSource files)
   }
 
   static UserVariable variable(Object value, CharacterSet charset) {
-    return new UserVariable(value, value instanceof String ? charset.defaultCollation() : null);
+    return new UserVariable(
+        value, value instanceof String ? charset.defaultCollation() : null, false);
   }
 
   @Override

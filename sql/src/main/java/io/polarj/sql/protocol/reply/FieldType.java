@@ -1,10 +1,11 @@
 package io.polarj.sql.protocol.reply;
 
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.MySqlTypes;
-import io.polarj.sql.value.type.NumericTypes;
+import io.polarj.sql.value.type.ReportedType;
 
 /** The column type codes of the protocol and the binary log. */
 public final class FieldType {
@@ -41,12 +42,8 @@ public final class FieldType {
 
   private FieldType() {}
 
-  static int of(ResultColumn column) {
-    boolean expression = isExpression(column);
-    if (expression && column.type() == MySqlTypes.NULL) {
-      return NULL;
-    }
-    return switch (column.type().kind()) {
+  static int of(ReportedType type) {
+    return switch (type.code()) {
       case TINYINT -> TINY;
       case SMALLINT -> SHORT;
       case MEDIUMINT -> INT24;
@@ -57,71 +54,18 @@ public final class FieldType {
       case DOUBLE -> DOUBLE;
       case BIT -> BIT;
       case YEAR -> YEAR;
-      case CHAR, BINARY, ENUM, SET -> STRING;
-      case VARCHAR, VARBINARY -> VAR_STRING;
-      case TINYTEXT, TEXT, TINYBLOB, BLOB -> BLOB;
-      case MEDIUMTEXT, MEDIUMBLOB -> expression ? MEDIUM_BLOB : BLOB;
-      case LONGTEXT, LONGBLOB -> expression ? LONG_BLOB : BLOB;
+      case CHAR -> STRING;
+      case VARCHAR -> VAR_STRING;
+      case BLOB -> BLOB;
+      case MEDIUM_BLOB -> MEDIUM_BLOB;
+      case LONG_BLOB -> LONG_BLOB;
       case JSON -> JSON;
       case GEOMETRY -> GEOMETRY;
       case DATE -> DATE;
       case TIME -> TIME;
       case DATETIME -> DATETIME;
       case TIMESTAMP -> TIMESTAMP;
-    };
-  }
-
-  /** Whether values are characters, sent in the connection's character set. */
-  static boolean isText(TypeKind kind) {
-    return switch (kind) {
-      case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, ENUM, SET, JSON -> true;
-      default -> false;
-    };
-  }
-
-  /** The maximum length of a value in bytes, which clients use to size their buffers. */
-  static long displayBytes(ColumnType type, long characterBytes) {
-    return switch (type.kind()) {
-      case TINYINT -> integerWidth(type, 4);
-      case SMALLINT -> integerWidth(type, 6);
-      case MEDIUMINT -> integerWidth(type, 9);
-      case INT -> integerWidth(type, 11);
-      case BIGINT -> type.length() > 0 ? type.length() : 20;
-      case DECIMAL -> type.length() + (type.scale() > 0 ? 1 : 0) + (type.unsigned() ? 0 : 1);
-      case FLOAT, DOUBLE -> type.length() > 0 ? type.length() : MySqlTypes.length(type);
-      case BIT -> type.length();
-      case YEAR -> 4;
-      case CHAR, VARCHAR -> type.length() * characterBytes;
-      case BINARY, VARBINARY -> type.length();
-      case TINYBLOB -> 255;
-      case BLOB -> 65535;
-      case MEDIUMBLOB -> 16777215;
-      case TINYTEXT -> 255 * characterBytes;
-      case TEXT -> 65535 * characterBytes;
-      case MEDIUMTEXT -> 16777215 * characterBytes;
-      case LONGTEXT, LONGBLOB, JSON, GEOMETRY -> 4294967295L;
-      case ENUM ->
-          type.members().stream().mapToInt(String::length).max().orElse(0) * characterBytes;
-      case SET ->
-          (type.members().stream().mapToInt(m -> m.length() + 1).sum() - 1L) * characterBytes;
-      case DATE -> 10;
-      case TIME -> 10 + (type.scale() > 0 ? type.scale() + 1 : 0);
-      case DATETIME, TIMESTAMP -> 19 + (type.scale() > 0 ? type.scale() + 1 : 0);
-    };
-  }
-
-  /** The declared width, or by default that of the longest value, including any sign. */
-  private static int integerWidth(ColumnType type, int signed) {
-    boolean declared = type.length() > 0 && (type.length() != signed || type.zerofill());
-    return declared ? type.length() : type.unsigned() ? signed - 1 : signed;
-  }
-
-  static int decimals(ResultColumn column) {
-    ColumnType type = column.type();
-    return switch (type.kind()) {
-      case DECIMAL, TIME, DATETIME, TIMESTAMP -> type.scale();
-      case FLOAT, DOUBLE -> NumericTypes.scale(type);
-      default -> isExpression(column) && MySqlTypes.isString(type) ? NumericTypes.scale(type) : 0;
+      case NULL -> NULL;
     };
   }
 
@@ -136,20 +80,19 @@ public final class FieldType {
     if ((column.flags() & ResultColumn.NEVER_NULL) != 0) {
       flags |= ResultColumn.NOT_NULL;
     }
-    if (type.unsigned() || type.kind() == TypeKind.BIT || type.kind() == TypeKind.YEAR) {
+    if (column.reported().unsigned()) {
       flags |= ResultColumn.UNSIGNED;
     }
-    if (!MySqlTypes.isNumeric(type) && (!isText(type.kind()) || type.collation().isBin())) {
+    if (!MySqlTypes.isNumeric(type)
+        && (type.collation() == Collation.BINARY || type.collation().isBin())) {
       flags |= ResultColumn.BINARY;
     }
     return flags | (isExpression(column) ? expressionFlags(type) : storedFlags(type));
   }
 
-  /** With the BINARY flag, Connector/J would read a BOOLEAN as bytes. */
   private static int expressionFlags(ColumnType type) {
-    boolean bits =
-        type.kind() == TypeKind.BIT || (type.kind() == TypeKind.TINYINT && type.length() == 1);
-    return (MySqlTypes.isNumeric(type) && !bits) || type.kind() == TypeKind.JSON
+    return (MySqlTypes.isNumeric(type) && type.kind() != TypeKind.BIT)
+            || type.kind() == TypeKind.JSON
         ? ResultColumn.BINARY
         : 0;
   }

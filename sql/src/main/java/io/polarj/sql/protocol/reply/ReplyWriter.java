@@ -1,7 +1,5 @@
 package io.polarj.sql.protocol.reply;
 
-import io.polarj.engine.schema.Collation;
-import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.packet.Capabilities;
@@ -9,6 +7,7 @@ import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTracker;
 import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ReportedType;
 import java.util.List;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */
@@ -134,19 +133,18 @@ public final class ReplyWriter {
 
   /** {@code withDefault} adds the default value field that COM_FIELD_LIST requires. */
   public void column(Session session, ResultColumn column, boolean withDefault) {
-    ColumnType type = column.type();
+    ReportedType type = column.reported();
     ResultEncoding encoding = ResultEncoding.of(session);
-    Collation collation = encoding.announced(type);
     out.begin().writeLengthEncoded("def");
     out.writeLengthEncoded(encoding.metadata(column.schema()))
         .writeLengthEncoded(encoding.metadata(column.table()));
     out.writeLengthEncoded(encoding.metadata(column.originalTable()))
         .writeLengthEncoded(encoding.metadata(label(column.name())));
     out.writeLengthEncoded(encoding.metadata(label(column.originalName())));
-    out.writeByte(0x0c).writeShort(collation.id());
-    out.writeInt((int) FieldType.displayBytes(type, collation.characterSet().maxBytes()));
-    out.writeByte(FieldType.of(column)).writeShort(FieldType.flags(column));
-    out.writeByte(FieldType.decimals(column)).writeZeros(2);
+    out.writeByte(0x0c).writeShort(encoding.announced(type).id());
+    out.writeInt((int) encoding.length(type));
+    out.writeByte(FieldType.of(type)).writeShort(FieldType.flags(column));
+    out.writeByte(type.decimals()).writeZeros(2);
     if (withDefault) {
       out.writeByte(0xfb);
     }

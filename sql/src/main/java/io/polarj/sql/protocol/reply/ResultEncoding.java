@@ -8,6 +8,7 @@ import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.charset.TextCodec;
+import io.polarj.sql.value.type.ReportedType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -29,11 +30,17 @@ public record ResultEncoding(CharacterSet results) {
   }
 
   /** The collation that a column definition announces. */
-  Collation announced(ColumnType type) {
-    if (!FieldType.isText(type.kind())) {
-      return Collation.BINARY;
-    }
-    return results == null ? type.collation() : results.defaultCollation();
+  Collation announced(ReportedType type) {
+    return converts(type) ? results.defaultCollation() : type.collation();
+  }
+
+  /** The length that a column definition announces. */
+  long length(ReportedType type) {
+    return converts(type) ? type.lengthIn(results.defaultCollation()) : type.length();
+  }
+
+  private boolean converts(ReportedType type) {
+    return results != null && type.collation() != Collation.BINARY;
   }
 
   /** Returns the row with its text encoded. Text arrives as strings or as stored UTF-8. */
@@ -44,7 +51,7 @@ public record ResultEncoding(CharacterSet results) {
     Object[] encoded = values.clone();
     for (int i = 0; i < values.length; i++) {
       ColumnType type = columns.get(i).type();
-      if (FieldType.isText(type.kind())) {
+      if (type.collation() != Collation.BINARY) {
         TextCodec codec =
             TextCodec.of(
                 results == null || results == CharacterSet.BINARY

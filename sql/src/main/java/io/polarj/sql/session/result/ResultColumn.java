@@ -1,10 +1,14 @@
 package io.polarj.sql.session.result;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.value.type.ReportedType;
 
 /**
  * The metadata of a result column. Absent names are empty. The low 16 bits of {@code flags} are the
  * protocol's, except those that follow from the type. The higher bits stay in the server.
+ *
+ * @param type the type of the values
+ * @param reported the type that clients are told, and in which they receive the values
  */
 public record ResultColumn(
     String schema,
@@ -13,6 +17,7 @@ public record ResultColumn(
     String name,
     String originalName,
     ColumnType type,
+    ReportedType reported,
     int flags) {
   public static final int NOT_NULL = 1;
   public static final int PRIMARY_KEY = 2;
@@ -36,8 +41,26 @@ public record ResultColumn(
   /** Clients see NOT_NULL, but a table or view that is defined from the column allows NULL. */
   public static final int NEVER_NULL = 1 << 17;
 
+  /** A column that is reported as a table's column of its type. */
+  public ResultColumn(
+      String schema,
+      String table,
+      String originalTable,
+      String name,
+      String originalName,
+      ColumnType type,
+      int flags) {
+    this(
+        schema, table, originalTable, name, originalName, type, ReportedType.ofColumn(type), flags);
+  }
+
+  public ResultColumn withReported(ReportedType other) {
+    return new ResultColumn(schema, table, originalTable, name, originalName, type, other, flags);
+  }
+
   public ResultColumn withFlags(int newFlags) {
-    return new ResultColumn(schema, table, originalTable, name, originalName, type, newFlags);
+    return new ResultColumn(
+        schema, table, originalTable, name, originalName, type, reported, newFlags);
   }
 
   /** A computed column without a table. */

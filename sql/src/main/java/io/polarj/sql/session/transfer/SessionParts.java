@@ -46,7 +46,7 @@ public final class SessionParts {
         Kind.VARIABLES, new SystemVariables(session),
         Kind.CONTEXT, new Context(session),
         Kind.DIAGNOSTICS, new Diagnostics(session),
-        Kind.USER_VARIABLE, new UserVariables(session.variables()),
+        Kind.USER_VARIABLE, new UserVariables(session),
         Kind.USER_LOCKS, new Locks(session),
         Kind.TEMPORARY_TABLES, new Tables(session.temporaryTables()));
   }
@@ -152,23 +152,29 @@ public final class SessionParts {
     }
   }
 
-  private record UserVariables(SessionVariables variables) implements Part {
+  private record UserVariables(Session session) implements Part {
     @Override
     public byte[] encode(String name) {
-      UserVariable variable = variables.user(name);
-      return variable.equals(UserVariable.UNSET)
-          ? null
-          : new StateWriter().value(variable.value()).constant(variable.collation()).toBytes();
+      UserVariable variable = session.variables().user(name);
+      if (variable.equals(UserVariable.UNSET)) {
+        return null;
+      }
+      StateWriter out = new StateWriter().value(variable.value()).constant(variable.collation());
+      if (variable.unsigned()
+          && session.services().engine().formatLevel().atLeast(FormatLevel.V0_6)) {
+        out.flag(true);
+      }
+      return out.toBytes();
     }
 
     @Override
     public void restore(String name, byte[] value) {
-      if (value == null) {
-        variables.restoreUser(name, UserVariable.UNSET);
-      } else {
-        StateReader in = new StateReader(value);
-        variables.restoreUser(name, new UserVariable(in.value(), in.constant(Collation.class)));
-      }
+      session.variables().restoreUser(name, value == null ? UserVariable.UNSET : decode(value));
+    }
+
+    private static UserVariable decode(byte[] value) {
+      StateReader in = new StateReader(value);
+      return new UserVariable(in.value(), in.constant(Collation.class), in.hasMore() && in.flag());
     }
   }
 
