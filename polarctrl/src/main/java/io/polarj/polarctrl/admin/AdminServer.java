@@ -9,7 +9,6 @@ import com.sun.net.httpserver.HttpsServer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.server.PolarCtrlServer;
-import io.polarj.polarctrl.state.Operator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -21,13 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,19 +35,16 @@ public final class AdminServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
   private static final int MAX_BODY_BYTES = 64 << 10;
   private static final int BACKLOG = 16;
-  private static final long TIMEOUT_SECONDS = 10;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PolarCtrlServer ctrl;
-  private final StoreRoutes store;
+  private final StorageRoutes storage;
   private final HttpServer http;
   private final SameOrigin sameOrigin;
   private final TokenPolicy tokens;
   private final AdminExtension extension;
   private final Map<String, AdminExtension.Route> routes;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final CtrlMetrics metrics = new CtrlMetrics();
-  private final ReentrantLock scraping = new ReentrantLock();
 
   private AdminServer(
       PolarCtrlServer ctrl,
@@ -62,7 +53,7 @@ public final class AdminServer implements AutoCloseable {
       TokenPolicy tokens,
       AdminExtension extension) {
     this.ctrl = ctrl;
-    this.store = new StoreRoutes(ctrl);
+    this.storage = new StorageRoutes(ctrl, extension);
     this.http = http;
     this.sameOrigin = sameOrigin;
     this.tokens = tokens;
@@ -104,6 +95,13 @@ public final class AdminServer implements AutoCloseable {
     return https;
   }
 
+  /** Every route of a server with that extension, such as {@code POST /v1/plans/ID/cancel}. */
+  public static Set<String> routes(AdminExtension extension) {
+    Set<String> all = new TreeSet<>(StorageRoutes.names());
+    all.addAll(extension.routes().keySet());
+    return all;
+  }
+
   public InetSocketAddress address() {
     return http.getAddress();
   }
@@ -112,7 +110,7 @@ public final class AdminServer implements AutoCloseable {
   public void close() {
     http.stop(0);
     threads.shutdownNow();
-    metrics.close();
+    storage.close();
     extension.close();
   }
 
@@ -196,198 +194,19 @@ public final class AdminServer implements AutoCloseable {
       case "GET" ->
           route != null
               ? route.answer(JSON.valueToTree(query(exchange.getRequestURI().getRawQuery())))
-              : get(path, query(exchange.getRequestURI().getRawQuery()));
+              : storage.answer(
+                  "GET", path, JSON.valueToTree(query(exchange.getRequestURI().getRawQuery())));
       case "POST" -> {
         String type = exchange.getRequestHeaders().getFirst("Content-Type");
         if (type == null || !type.startsWith("application/json")) {
           yield error(415, CtrlStatus.INVALID, "send Content-Type: application/json");
         }
-        yield route != null ? route.answer(body(exchange)) : post(path, body(exchange));
+        yield route != null
+            ? route.answer(body(exchange))
+            : storage.answer("POST", path, body(exchange));
       }
       default -> error(405, CtrlStatus.INVALID, "use GET to read and POST to change");
     };
-  }
-
-  private Answer get(String[] path, Map<String, String> query) throws IOException {
-    if (path.length == 4 && path[1].equals("volumes") && path[3].equals("snapshots")) {
-      return json(operator -> operator.snapshots(path[2]));
-    }
-    String what = path.length == 2 && path[0].equals("v1") ? path[1] : String.join("/", path);
-    return switch (what) {
-      case "cluster" -> json(Operator::cluster);
-      case "nodes" -> json(Operator::nodes);
-      case "volumes" -> json(Operator::volumes);
-      case "chunks" -> {
-        String volume = query.getOrDefault("volume", "");
-        yield json(operator -> operator.chunks(volume));
-      }
-      case "plans" -> {
-        boolean all = query.getOrDefault("all", "false").equals("true");
-        yield json(operator -> operator.plans(all));
-      }
-      case "recovery" -> json(operator -> operator.recover(false, Map.of()));
-      case "store" -> Answer.json(200, store.view());
-      case "metrics" ->
-          new Answer(
-              200,
-              "text/plain; version=0.0.4; charset=utf-8",
-              (scrape() + extension.metrics()).getBytes(StandardCharsets.UTF_8));
-      default -> error(404, CtrlStatus.NOT_FOUND, "there is no /" + String.join("/", path));
-    };
-  }
-
-  private Answer post(String[] path, JsonNode body) throws IOException {
-    String what = path.length > 1 && path[0].equals("v1") ? path[1] : "";
-    if (what.equals("store") && path.length == 3) {
-      return Answer.json(200, store.post(path[2], body));
-    }
-    if (what.equals("nodes") && path.length == 4) {
-      int node = intNumber(path[2]);
-      boolean force = body.path("force").asBoolean(false);
-      return switch (path[3]) {
-        case "decommission" -> done(operator -> operator.decommission(node));
-        case "recommission" -> done(operator -> operator.recommission(node));
-        case "scrub" -> done(operator -> operator.scrub(node));
-        case "lost" -> done(operator -> operator.lost(node, force));
-        default -> error(404, CtrlStatus.NOT_FOUND, "nodes have no operation " + path[3]);
-      };
-    }
-    if (what.equals("volumes") && path.length == 2) {
-      String name = body.path("name").asText("");
-      long size = body.path("sizeBytes").asLong();
-      long chunk = body.path("chunkBytes").asLong();
-      int replicas = intNumber(body, "replicas");
-      return json(operator -> operator.createVolume(name, size, chunk, replicas));
-    }
-    if (what.equals("volumes") && path.length == 4) {
-      switch (path[3]) {
-        case "grow" -> {
-          long size = body.path("sizeBytes").asLong();
-          return json(operator -> operator.growVolume(path[2], size));
-        }
-        case "delete" -> {
-          boolean force = body.path("force").asBoolean(false);
-          return json(operator -> operator.deleteVolume(path[2], force));
-        }
-        case "detach" -> {
-          return json(operator -> operator.detach(path[2]));
-        }
-        default -> {}
-      }
-    }
-    if (what.equals("volumes") && path.length >= 4 && path[3].equals("snapshots")) {
-      return postSnapshots(path, body.path("name").asText(""));
-    }
-    if (what.equals("merge-survivors") && path.length == 2) {
-      return json(Operator::mergeSurvivors);
-    }
-    if (what.equals("chunks") && path.length == 4 && path[3].equals("accept-loss")) {
-      return json(operator -> operator.acceptLoss(path[2]));
-    }
-    if (what.equals("chunks") && path.length == 4 && path[3].matches("rebuild|remake")) {
-      int node = intNumber(body, "node");
-      return json(operator -> operator.rebuild(path[2], node));
-    }
-    if (what.equals("plans") && path.length == 2) {
-      String chunk = body.path("chunk").asText("");
-      int from = intNumber(body, "from");
-      int to = intNumber(body, "to");
-      return json(operator -> operator.move(chunk, from, to));
-    }
-    if (what.equals("plans") && path.length == 4 && path[3].equals("cancel")) {
-      long plan = number(path[2]);
-      return json(operator -> operator.cancel(plan));
-    }
-    if (what.equals("recovery") && path.length == 2) {
-      Map<Long, String> names = new TreeMap<>();
-      for (Map.Entry<String, JsonNode> name : body.path("names").properties()) {
-        names.put(number(name.getKey()), name.getValue().asText());
-      }
-      Set<Long> incomplete = new TreeSet<>();
-      body.path("incomplete").forEach(volume -> incomplete.add(volume.asLong()));
-      boolean apply = body.path("apply").asBoolean(false);
-      return json(operator -> operator.recover(apply, names, incomplete));
-    }
-    if (what.equals("recovery") && path.length == 4 && path[3].equals("forget")) {
-      long volume = number(path[2]);
-      return json(operator -> operator.forget(volume));
-    }
-    return error(404, CtrlStatus.NOT_FOUND, "there is no /" + String.join("/", path));
-  }
-
-  /** Handles {@code volumes/NAME/snapshots}, and the operations on a single snapshot. */
-  private Answer postSnapshots(String[] path, String name) throws IOException {
-    String volume = path[2];
-    if (path.length == 4) {
-      return json(operator -> operator.createSnapshot(volume, name));
-    }
-    if (path.length == 6) {
-      int number = intNumber(path[4]);
-      switch (path[5]) {
-        case "delete" -> {
-          return json(operator -> operator.deleteSnapshot(volume, number));
-        }
-        case "restore" -> {
-          return json(operator -> operator.restoreSnapshot(volume, number));
-        }
-        case "clone" -> {
-          return json(operator -> operator.cloneSnapshot(volume, number, name));
-        }
-        default -> {}
-      }
-    }
-    return error(404, CtrlStatus.NOT_FOUND, "there is no /" + String.join("/", path));
-  }
-
-  private interface Command {
-    void run(Operator operator);
-  }
-
-  private Answer done(Command command) throws IOException {
-    return json(operator -> {
-      command.run(operator);
-      return operator.nodes();
-    });
-  }
-
-  private Answer json(Function<Operator, ?> question) throws IOException {
-    return Answer.json(200, await(question));
-  }
-
-  private <T> T await(Function<Operator, T> question) throws IOException {
-    try {
-      return ctrl.ask(question).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RefusedException refused) {
-        throw refused;
-      }
-      throw new IOException(e.getCause().getMessage(), e.getCause());
-    } catch (TimeoutException e) {
-      throw new IOException("PolarCtrl is busy: no answer in " + TIMEOUT_SECONDS + " s", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("PolarCtrl is being stopped", e);
-    }
-  }
-
-  private String scrape() throws IOException {
-    CtrlMetrics.Snapshot now =
-        await(operator ->
-            new CtrlMetrics.Snapshot(
-                operator.cluster(),
-                operator.nodes(),
-                operator.volumes(),
-                operator.plans(false),
-                operator.storeFailing(),
-                store.view(),
-                operator.logMembers(),
-                operator.proxies()));
-    scraping.lock();
-    try {
-      return metrics.scrape(now);
-    } finally {
-      scraping.unlock();
-    }
   }
 
   private static JsonNode body(HttpExchange exchange) throws IOException {
@@ -428,36 +247,6 @@ public final class AdminServer implements AutoCloseable {
       }
     }
     return values;
-  }
-
-  private static long number(String text) {
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException e) {
-      LOG.debug("not a number: {}", text, e);
-      throw new RefusedException(CtrlStatus.INVALID, "'" + text + "' is not a number");
-    }
-  }
-
-  /** Refuses a number that an int would truncate. */
-  private static int intNumber(String text) {
-    long number = number(text);
-    if (number != (int) number) {
-      throw outOfRange(text);
-    }
-    return (int) number;
-  }
-
-  private static int intNumber(JsonNode body, String field) {
-    JsonNode value = body.path(field);
-    if (value.isNumber() && !value.canConvertToInt()) {
-      throw outOfRange(value.asText());
-    }
-    return value.asInt();
-  }
-
-  private static RefusedException outOfRange(String number) {
-    return new RefusedException(CtrlStatus.INVALID, number + " is out of range");
   }
 
   private static int code(CtrlStatus status) {

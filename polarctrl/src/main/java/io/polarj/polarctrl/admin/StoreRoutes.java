@@ -15,25 +15,25 @@ import java.util.List;
 record StoreRoutes(PolarCtrlServer ctrl) {
   static final String PATH = "/v1/store";
 
+  interface Change {
+    void apply(StoreRoutes store, JsonNode body) throws IOException;
+  }
+
   StoreView view() {
     return ctrl.instance()
         .map(CtrlInstance::store)
         .orElseGet(() -> new StoreView(StoreView.Kind.DATABASE, ctrl.active(), List.of()));
   }
 
-  StoreView post(String operation, JsonNode body) throws IOException {
-    switch (operation) {
-      case "add" -> instance().addMember(host(body));
-      case "remove" -> instance().removeMember(host(body));
-      case "migrate" -> migrate();
-      default ->
-          throw new RefusedException(
-              CtrlStatus.NOT_FOUND, "the store has no operation " + operation);
-    }
-    return view();
+  void add(JsonNode body) throws IOException {
+    instance().addMember(host(body));
   }
 
-  private void migrate() throws IOException {
+  void remove(JsonNode body) throws IOException {
+    instance().removeMember(host(body));
+  }
+
+  void migrate() throws IOException {
     try {
       instance().migrate();
     } catch (InterruptedException e) {
