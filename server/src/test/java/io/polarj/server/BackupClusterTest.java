@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.cluster.Branch;
+import io.polarj.server.cluster.BranchProcesses;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
@@ -263,7 +264,7 @@ class BackupClusterTest {
       assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("first");
 
       Branch onLostHost = new Branch(data, "trial");
-      onLostHost.kill();
+      new BranchProcesses().kill(onLostHost);
       Directories.delete(onLostHost.directory());
       assertThat(tool(data, "branch", "delete", "trial").err()).contains("another host");
       tool(data, "branch", "delete", "trial", "--force").done();

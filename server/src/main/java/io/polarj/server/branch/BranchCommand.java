@@ -4,6 +4,8 @@ import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.Branch;
+import io.polarj.server.cluster.BranchLauncher;
+import io.polarj.server.cluster.BranchProcesses;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
@@ -56,6 +58,16 @@ public final class BranchCommand {
     }
   }
 
+  private final BranchLauncher launcher;
+
+  public BranchCommand() {
+    this(new BranchProcesses());
+  }
+
+  public BranchCommand(BranchLauncher launcher) {
+    this.launcher = launcher;
+  }
+
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
@@ -85,8 +97,7 @@ public final class BranchCommand {
   }
 
   /** After a failure, removes only its own clone: another host may have taken the name first. */
-  private static void cloneAndLaunch(Branch branch, int port, VolumeAdmin admin)
-      throws IOException {
+  private void cloneAndLaunch(Branch branch, int port, VolumeAdmin admin) throws IOException {
     int snapshot = 0;
     try {
       snapshot = admin.takeSnapshot(branch.volume()).number();
@@ -190,14 +201,14 @@ public final class BranchCommand {
     }
   }
 
-  private static void launch(Branch branch, int port) throws IOException {
-    System.out.printf("branch %s is ready: jdbc:mysql://%s/%n", branch.name(), branch.start(port));
+  private void launch(Branch branch, int port) throws IOException {
+    System.out.printf(
+        "branch %s is ready: jdbc:mysql://%s/%n", branch.name(), launcher.start(branch, port));
   }
 
   /** Removes the directory last, so that an interrupted deletion can be repeated. */
-  private static void remove(Branch branch, VolumeAdmin admin, boolean withVolume)
-      throws IOException {
-    branch.kill();
+  private void remove(Branch branch, VolumeAdmin admin, boolean withVolume) throws IOException {
+    launcher.kill(branch);
     if (withVolume) {
       admin.deleteVolume(branch.volume());
     }

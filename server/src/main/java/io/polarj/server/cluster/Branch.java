@@ -1,44 +1,29 @@
 package io.polarj.server.cluster;
 
 import io.polarj.platform.disk.PrivateFiles;
-import io.polarj.platform.net.Address;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The directory and the process of a branch. A branch is one database node on a clone of the
- * cluster's volume. It starts and stops with the cluster.
+ * The directory of a branch, whose node a {@link BranchLauncher} runs. A branch is one database
+ * node on a clone of the cluster's volume. It starts and stops with the cluster.
  *
  * @param data the cluster's data directory
  */
 public record Branch(Path data, String name) {
-  private static final Logger LOG = LoggerFactory.getLogger(Branch.class);
   private static final String DIRECTORY = "branches";
   private static final String VOLUME_PREFIX = "branch-";
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,39}");
-  private static final String ERROR_PREFIX = "polarj: ";
-  private static final Duration START_LIMIT = Duration.ofMinutes(5);
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
-  private static final long POLL_NANOS = 50_000_000L;
 
   public Branch {
     if (!NAME.matcher(name).matches()) {
@@ -69,34 +54,6 @@ public record Branch(Path data, String name) {
       return List.of();
     } catch (IOException e) {
       throw new StartException("cannot list the branches of " + data + ": " + e, e);
-    }
-  }
-
-  /** Returns a line per branch. A branch that cannot start does not fail the cluster's start. */
-  static List<String> startAll(List<Branch> branches, Consumer<String> progress) {
-    List<String> lines = new ArrayList<>();
-    for (Branch branch : branches) {
-      progress.accept("branch " + branch.name);
-      String state;
-      try {
-        branch.kill(); // Its process may not have noticed yet that the previous cluster crashed.
-        state = "jdbc:mysql://" + branch.start(branch.requirePort()) + "/";
-      } catch (IOException | StartException e) {
-        state = "not started: " + e.getMessage();
-      }
-      lines.add("%-20s %s".formatted("branch " + branch.name, state));
-    }
-    return lines;
-  }
-
-  static void stopAll(Path data) {
-    List<Branch> branches = list(data);
-    branches.forEach(branch -> branch.process().ifPresent(ProcessHandle::destroy));
-    for (Branch branch : branches) {
-      if (!await(() -> !branch.running(), STOP_LIMIT)) {
-        LOG.warn("branch {} did not stop in time; its next start will recover it", branch.name);
-        branch.kill();
-      }
     }
   }
 
@@ -148,67 +105,5 @@ public record Branch(Path data, String name) {
         Settings.read(data).get(ClientKeys.MYSQL_HOST),
         port,
         "give the branch another one with --port");
-  }
-
-  /** Starts the process, and returns its SQL address once it serves. */
-  public Address start(int port) throws IOException {
-    requireFreePort(port);
-    Path address = directory().resolve(DataDirectory.ADDRESS_FILE);
-    Files.deleteIfExists(address);
-    Path log = PrivateFiles.createDirectories(data.resolve("log")).resolve(volume() + ".log");
-    List<String> arguments =
-        List.of("branch", "serve", name, "--data", data.toString(), "--port", String.valueOf(port));
-    ProcessBuilder command = Background.command(arguments, log);
-    long earlierBytes = Files.exists(log) ? Files.size(log) : 0;
-    Process process = command.start();
-    if (!await(() -> Files.exists(address) || !process.isAlive(), START_LIMIT)
-        || !process.isAlive()) {
-      String cause =
-          process.isAlive()
-              ? "it was not ready in " + START_LIMIT.toSeconds() + " s"
-              : lastError(log, earlierBytes).orElse("it exited with code " + process.exitValue());
-      process.destroyForcibly();
-      throw new StartException("branch %s did not start: %s; see %s".formatted(name, cause, log));
-    }
-    return DataDirectory.readSqlAddress(directory());
-  }
-
-  /** The message with which a command has ended, in its output after that offset. */
-  static Optional<String> lastError(Path log, long offset) throws IOException {
-    try (InputStream output = Files.newInputStream(log)) {
-      output.skipNBytes(Math.min(offset, Files.size(log)));
-      return new String(output.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> line.startsWith(ERROR_PREFIX))
-          .reduce((_, later) -> later)
-          .map(line -> line.substring(ERROR_PREFIX.length()));
-    }
-  }
-
-  /** Ends the process as a crash would. */
-  public void kill() {
-    process()
-        .ifPresent(process -> {
-          process.destroyForcibly();
-          if (!await(() -> !running(), STOP_LIMIT)) {
-            throw new StartException(
-                "process %d of branch %s does not end".formatted(process.pid(), name));
-          }
-        });
-  }
-
-  private Optional<ProcessHandle> process() {
-    return running() ? DataDirectory.holder(directory()) : Optional.empty();
-  }
-
-  private static boolean await(BooleanSupplier condition, Duration limit) {
-    long deadline = System.nanoTime() + limit.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        return false;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    return true;
   }
 }

@@ -63,6 +63,12 @@ public record ClusterStart(
    * port opens.
    */
   public Cluster run(Consumer<String> progress, Optional<IntConsumer> beforeClients) {
+    return run(progress, beforeClients, new BranchProcesses());
+  }
+
+  /** The same, for a caller that decides where the branches run. */
+  public Cluster run(
+      Consumer<String> progress, Optional<IntConsumer> beforeClients, BranchLauncher branches) {
     SupportedPlatform.require();
     DataDirectory directory = DataDirectory.open(data);
     Supervisor supervisor = null;
@@ -81,7 +87,7 @@ public record ClusterStart(
                   plan.settings(),
                   plan.settings().sharedLoops(),
                   plan.stopLimit());
-      supervisor = new Supervisor(plan, launcher, directory, progress);
+      supervisor = new Supervisor(plan, launcher, branches, directory, progress);
       supervisor.start(standby, beforeClients);
       return supervisor;
     } catch (RuntimeException e) {

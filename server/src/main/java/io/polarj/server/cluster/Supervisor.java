@@ -44,6 +44,7 @@ final class Supervisor implements Cluster {
   private final ClusterIdentity cluster;
   private final Ports ports;
   private final Launcher launcher;
+  private final BranchLauncher branchLauncher;
   private final DataDirectory directory;
   private final Consumer<String> progress;
   private final StartupWait waits;
@@ -59,9 +60,15 @@ final class Supervisor implements Cluster {
   private volatile boolean serving;
 
   /** Takes over the launcher and the directory's lock. */
-  Supervisor(HostPlan plan, Launcher launcher, DataDirectory directory, Consumer<String> progress) {
+  Supervisor(
+      HostPlan plan,
+      Launcher launcher,
+      BranchLauncher branchLauncher,
+      DataDirectory directory,
+      Consumer<String> progress) {
     this.plan = plan;
     this.launcher = launcher;
+    this.branchLauncher = branchLauncher;
     this.directory = directory;
     this.progress = progress;
     cluster = plan.cluster();
@@ -99,7 +106,7 @@ final class Supervisor implements Cluster {
     ports.all().forEach(router::listen);
     serving = true;
     announce(proxy.start(plan.proxyPort().stream().mapToObj(RoleSpec.Proxy::new).toList()));
-    endpoints.addAll(Branch.startAll(branches, progress));
+    endpoints.addAll(branchLauncher.startAll(branches, progress));
   }
 
   private void announce(List<Role> roles) {
@@ -212,7 +219,7 @@ final class Supervisor implements Cluster {
   }
 
   private void stopBranches() {
-    Branch.stopAll(plan.data());
+    branchLauncher.stop(Branch.list(plan.data()));
   }
 
   /** The clients that a stopping node disconnects should choose another host. */

@@ -15,8 +15,8 @@ final class BranchErrorTest {
   void onlyTheErrorOfTheLatestStartIsReported(@TempDir Path directory) throws IOException {
     String earlier = "polarj: the port is in use\n";
     Path log = Files.writeString(directory.resolve("log"), earlier + "starting\n");
-    assertThat(Branch.lastError(log, earlier.length())).isEmpty();
+    assertThat(BranchProcesses.lastError(log, earlier.length())).isEmpty();
     Files.writeString(log, earlier + "starting\npolarj: the disks are full\nstopped\n");
-    assertThat(Branch.lastError(log, earlier.length())).contains("the disks are full");
+    assertThat(BranchProcesses.lastError(log, earlier.length())).contains("the disks are full");
   }
 }
