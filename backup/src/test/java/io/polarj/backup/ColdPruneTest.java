@@ -139,7 +139,7 @@ class ColdPruneTest {
     }
 
     @Override
-    public List<DatabaseCopy> snapshots() {
+    public List<DatabaseCopy> otherCopies() {
       meanwhile();
       return snapshots.stream().map(State::asCopy).toList();
     }

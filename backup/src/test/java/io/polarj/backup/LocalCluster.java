@@ -318,7 +318,7 @@ final class LocalCluster implements AutoCloseable {
           }
 
           @Override
-          public List<DatabaseCopy> snapshots() {
+          public List<DatabaseCopy> otherCopies() {
             return branches.stream().map(branch -> branch.origin).toList();
           }
         };

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  * <ol>
  *   <li>A primary <i>lists</i> the objects that it does not use, under {@code unused/POSITION}. No
  *       database whose history has passed that position will ever use them.
- *   <li>A cluster <i>releases</i> a list once its nodes, snapshots and backups have passed it.
+ *   <li>A cluster <i>releases</i> a list once its nodes, volumes, snapshots and backups have passed
+ *       it.
  *   <li>An object is deleted once every {@linkplain ColdUsers registered} cluster has released a
  *       list that has it.
  * </ol>
@@ -44,7 +45,8 @@ public final class ColdPrune {
     /** The running database, at its oldest snapshot on any node. */
     DatabaseCopy database() throws IOException;
 
-    List<DatabaseCopy> snapshots() throws IOException;
+    /** The databases in all snapshots and other volumes. Throws if any of them may be hidden. */
+    List<DatabaseCopy> otherCopies() throws IOException;
   }
 
   /** Reads the backups in the cluster's targets. Throws if any of them may be hidden. */
@@ -82,7 +84,7 @@ public final class ColdPrune {
     }
     List<DatabaseCopy> copies = new ArrayList<>(List.of(database));
     // A running backup has a snapshot until its manifest exists.
-    copies.addAll(site.snapshots());
+    copies.addAll(site.otherCopies());
     List<String> targets = users.targets(cluster.id());
     copies.addAll(backups.in(targets));
     List<LogPosition> released =

@@ -10,7 +10,7 @@ import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 
 /**
- * A running database, a backup or a snapshot, as far as its history is concerned.
+ * A running database, a backup, a volume or a snapshot, as far as its history is concerned.
  *
  * @param name for messages
  * @param lsn the earliest point that it can show
@@ -23,6 +23,12 @@ public record DatabaseCopy(String name, Timelines timelines, long lsn) {
         LogModeMarker.exists(files)
             ? LogSummary.at(checkpoint)
             : LogSummary.scan(files, checkpoint);
+    return new DatabaseCopy(name, log.timelines(), log.endLsn());
+  }
+
+  /** For files that a writer may change: it can recycle the redo during a scan. */
+  public static DatabaseCopy atCheckpoint(String name, FileSystem files) throws IOException {
+    LogSummary log = LogSummary.at(CheckpointFile.read(files));
     return new DatabaseCopy(name, log.timelines(), log.endLsn());
   }
 

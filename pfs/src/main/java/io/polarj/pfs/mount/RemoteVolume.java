@@ -449,6 +449,12 @@ public final class RemoteVolume implements AutoCloseable {
     }
   }
 
+  /** Mounts what {@link #device} has opened, read-only and without following a writer. */
+  public PfsVolume mountDevice() throws IOException {
+    mounted = PfsVolume.mountReadOnly(device, SystemClock.INSTANCE);
+    return mounted;
+  }
+
   public PfsVolume fileSystem() {
     return mounted;
   }

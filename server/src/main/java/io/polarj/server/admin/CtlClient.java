@@ -9,10 +9,12 @@ import io.polarj.server.security.AdminPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +94,11 @@ public final class CtlClient implements AutoCloseable {
     this.instances = instances;
     this.base = scheme + instances.getFirst();
     this.advice = advice;
+  }
+
+  /** A volume's path in the admin API. */
+  public static String volumePath(String name) {
+    return "/v1/volumes/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   public JsonNode get(String path) {

@@ -1,12 +1,15 @@
 package io.polarj.server.admin;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.polarctrl.view.ChunkView;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.SnapshotView;
+import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
@@ -14,13 +17,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Blocking snapshot and clone operations on the database's volume, through the admin API. */
+/**
+ * Blocking snapshot and clone operations, mostly on the database's volume, through the admin API.
+ */
 public final class VolumeAdmin implements AutoCloseable {
   private static final String VOLUMES = "/v1/volumes";
   private static final String SNAPSHOTS = VOLUMES + "/" + ClusterIdentity.VOLUME + "/snapshots";
@@ -32,6 +38,10 @@ public final class VolumeAdmin implements AutoCloseable {
   private static final Pattern TRANSIENT = Pattern.compile("try again|is still growing");
   private static final long POLL_NANOS = 50_000_000L;
 
+  /** A volume's JSON also has the earlier names of some fields. */
+  private static final ObjectMapper LENIENT =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
   private final CtlClient ctrl;
 
   public VolumeAdmin(Path data) {
@@ -40,6 +50,37 @@ public final class VolumeAdmin implements AutoCloseable {
 
   public List<SnapshotView> snapshots() {
     return List.of(CtlClient.JSON.convertValue(ctrl.get(SNAPSHOTS), SnapshotView[].class));
+  }
+
+  /**
+   * All volumes. Refuses while the ChunkServers have chunks of one that PolarCtrl does not know.
+   */
+  public List<VolumeView> allVolumes() {
+    int unknown = ctrl.get("/v1/cluster").path("unknownChunks").asInt();
+    if (unknown > 0) {
+      throw new StartException(
+          unknown
+              + " chunks belong to no known volume; recover or forget them with `polarj ctl recover`");
+    }
+    return List.of(LENIENT.convertValue(ctrl.get(VOLUMES), VolumeView[].class));
+  }
+
+  /** The snapshots of any volume, once its creation and its snapshot operations have ended. */
+  public List<SnapshotView> settledSnapshots(String name) {
+    AtomicReference<List<SnapshotView>> last = new AtomicReference<>(List.of());
+    await(
+        "the current operation on volume " + name,
+        name,
+        () -> {
+          JsonNode volume = volume(name);
+          last.set(
+              ctrl.find(CtlClient.volumePath(name) + "/snapshots")
+                  .map(found -> List.of(CtlClient.JSON.convertValue(found, SnapshotView[].class)))
+                  .orElse(List.of()));
+          return (volume.isMissingNode() || volume.path("sizeBytes").asLong() > 0)
+              && last.get().stream().allMatch(snapshot -> snapshot.state().equals("READY"));
+        });
+    return last.get();
   }
 
   /** Whether every chunk has a leader, and all its replicas have caught up. */

@@ -14,8 +14,6 @@ import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,8 +42,7 @@ final class CtlVolume {
 
     /** The volume's path in the admin API. */
     String path() {
-      String name = URLEncoder.encode(volume, StandardCharsets.UTF_8).replace("+", "%20");
-      return "/v1/volumes/" + name;
+      return CtlClient.volumePath(volume);
     }
   }
 

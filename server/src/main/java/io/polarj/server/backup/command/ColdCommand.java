@@ -55,15 +55,20 @@ public final class ColdCommand {
       name = "prune",
       mixinStandardHelpOptions = true,
       description =
-          "Delete the cold objects that no table, backup, snapshot, branch or other cluster refers to.")
+          "Delete the cold objects that no table, backup, volume, snapshot, branch or other cluster refers to.")
   void prune(@Mixin DataOption data) {
     run(
         data.path(),
         (member, settings, standbys) -> {
-          ColdSite site = new ColdSite(data.path(), RemoteCtrl.running(data.path()));
-          ColdPrune.Result result =
-              admin(member, settings)
-                  .prune(site, BackupTargets.configuredLocations(settings), standbys);
+          ColdPrune.Result result;
+          try (ClusterVolumes volumes = new ClusterVolumes(data.path(), settings)) {
+            result =
+                admin(member, settings)
+                    .prune(
+                        new ColdSite(data.path(), volumes),
+                        BackupTargets.configuredLocations(settings),
+                        standbys);
+          }
           System.out.println("deleted " + result.deleted() + " unused objects");
           result
               .kept()

@@ -98,8 +98,8 @@ public final class SnapshotBackup {
             || isSnapshotGone(error.getCause()));
   }
 
-  static RemoteVolume mount(ClusterIdentity cluster, Settings settings, SnapshotView snapshot)
-      throws IOException {
+  private static RemoteVolume mount(
+      ClusterIdentity cluster, Settings settings, SnapshotView snapshot) throws IOException {
     return RemoteVolume.snapshot(
         ClusterIdentity.VOLUME,
         new ClusterAddress(cluster.clusterId(), cluster.polarCtrl()),
