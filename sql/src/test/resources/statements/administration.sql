@@ -107,9 +107,7 @@ SELECT GROUP_CONCAT(DISTINCT value ORDER BY value SEPARATOR ' ') AS words FROM i
 CREATE ROLE administration_role;
 = rows 0
 ALTER USER administration_role REQUIRE NONE PASSWORD EXPIRE ACCOUNT LOCK PASSWORD HISTORY DEFAULT;
-differs: ignored options give warning 1618
 = rows 0
-= warning 1618: <PASSWORD EXPIRE> option ignored: passwords do not expire
 SELECT account_locked, password_expired, authentication_string = '' AS no_password FROM mysql.user WHERE user = 'administration_role';
 = account_locked | password_expired | no_password
 = Y | Y | 1

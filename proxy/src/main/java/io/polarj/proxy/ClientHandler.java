@@ -9,7 +9,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslHandler;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
@@ -24,6 +23,7 @@ import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.CompressionCodec;
+import io.polarj.sql.protocol.packet.EstablishedTls;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.ClientTls;
@@ -36,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -307,12 +306,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public ClientTls tls() {
-    SslHandler handler = client.pipeline().get(SslHandler.class);
-    if (handler == null) {
-      return ClientTls.NONE;
-    }
-    SSLSession established = handler.engine().getSession();
-    return new ClientTls(established.getProtocol(), established.getCipherSuite(), false);
+    return EstablishedTls.of(client.pipeline());
   }
 
   @Override

@@ -45,8 +45,12 @@ final class AccountClauses {
       boolean with = text.at(i).is("WITH") && !text.at(i - 1).is("IDENTIFIED");
       if (first < 0) {
         first = with || beginsPasswordOrLockOption(text, i) ? i : -1;
-      } else if (text.at(i).is("REQUIRE") && text.isAny(i + 1, "SSL", "NONE")) {
-        require.append(text.remove(i, i + 1)).append(' ');
+      } else if (text.at(i).is("REQUIRE") && !text.at(i + 1).is("CURRENT")) {
+        int last = text.isAny(i + 1, "SSL", "NONE", "X509") ? i + 1 : i;
+        while (text.isAny(last + 1, "SUBJECT", "ISSUER", "CIPHER", "AND")) {
+          last += text.at(last + 1).is("AND") ? 1 : 2;
+        }
+        require.append(text.remove(i, last)).append(' ');
       } else if (with) {
         int last = i;
         while (text.at(last + 1).upper().startsWith("MAX_")) {

@@ -94,6 +94,7 @@ final class MysqlStatements {
           SessionCommand.ResetPersist _,
           SessionCommand.Kill _,
           SessionCommand.Do _,
+          SessionCommand.BuiltInComponent _,
           SessionCommand.Checksum _,
           SessionCommand.Diagnostics _ ->
           null;

@@ -25,6 +25,12 @@ public interface Client {
     return false;
   }
 
+  /** The time after which a wait for a lock is interrupted. Called on the thread that waits. */
+  @Internal
+  default long remainingNanos() {
+    return Long.MAX_VALUE;
+  }
+
   /** Reports the duration of a wait, on the thread that waited. */
   default void waitedForRowLock(long nanos) {}
 

@@ -116,6 +116,12 @@ public final class LockOwner {
     return session != null && session.killed();
   }
 
+  /** See {@link Client#remainingNanos}. */
+  long remainingNanos() {
+    Client session = client;
+    return session == null ? Long.MAX_VALUE : session.remainingNanos();
+  }
+
   /** See {@link Client#waitState}. */
   public void waitState(String state) {
     Client session = client;

@@ -62,6 +62,10 @@ public final class WaitForGraph {
         }
         wait.owner.interrupt(); // The grant came first: keep the interrupt for the next wait.
       }
+      long ofStatement = wait.owner.remainingNanos();
+      if (ofStatement <= 0 && wait.withdraw()) {
+        throw new EngineException.Interrupted();
+      }
       long remaining = deadline - System.nanoTime();
       if (remaining <= 0 && wait.withdraw()) {
         LockReport.Lock lock = wait.describe();
@@ -69,7 +73,7 @@ public final class WaitForGraph {
         throw new EngineException.LockWaitTimeout(kind + lock.schema() + "." + lock.table());
       }
       if (!wait.granted()) {
-        LockSupport.parkNanos(this, remaining);
+        LockSupport.parkNanos(this, Math.min(remaining, ofStatement));
       }
     }
   }

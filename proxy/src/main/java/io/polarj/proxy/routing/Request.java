@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
+import io.polarj.sql.protocol.packet.PacketReader;
+import io.polarj.sql.protocol.statement.QueryAttributes;
 import io.polarj.sql.session.StateKey;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -80,7 +83,7 @@ final class Request {
     return switch (command()) {
       case QUIT -> Intent.QUIT;
       case QUERY -> {
-        Intent intent = Intent.of(text(ISO_8859_1));
+        Intent intent = Intent.of(text(store, ISO_8859_1));
         boolean complete = packet.payload().readableBytes() <= MAX_INSPECTED_BYTES;
         yield packet.discard() == Discard.NONE && (complete || intent == Intent.READ)
             ? intent
@@ -112,12 +115,19 @@ final class Request {
     if (statement() != null) {
       return store.text(statement());
     }
-    return command() == QUERY || command() == STMT_PREPARE ? text(UTF_8) : "";
+    return command() == QUERY || command() == STMT_PREPARE ? text(store, UTF_8) : "";
   }
 
-  private String text(Charset charset) {
-    ByteBuf payload = packet.payload();
-    int length = Math.min(payload.readableBytes(), MAX_INSPECTED_BYTES) - 1;
-    return payload.toString(payload.readerIndex() + 1, length, charset);
+  private String text(SessionStore store, Charset charset) {
+    ByteBuf text = packet.payload().slice().skipBytes(1);
+    if (command() == QUERY && store.hasQueryAttributes()) {
+      try {
+        text.skipBytes(QueryAttributes.length(new PacketReader(text)));
+      } catch (SqlException _) {
+        return ""; // The primary reports the malformed command.
+      }
+    }
+    int length = Math.min(text.readableBytes(), MAX_INSPECTED_BYTES - 1);
+    return text.toString(text.readerIndex(), length, charset);
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.proxy.routing;
 
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
@@ -72,6 +73,7 @@ final class SessionStore {
   private final Allocation counted;
   private long bytes;
   private int pinningEntries;
+  private boolean queryAttributes;
 
   SessionStore(ConnectionMemory memory) {
     this.memory = memory;
@@ -102,6 +104,9 @@ final class SessionStore {
     if (key.kind() == Kind.CONTEXT && value != null) {
       memory.user(new StateReader(value).text());
     }
+    if (key.kind() == Kind.PROTOCOL && value != null) {
+      queryAttributes = (new StateReader(value).integer() & Capabilities.QUERY_ATTRIBUTES) != 0;
+    }
     if (PINNING.contains(key.kind())) {
       pinningEntries += (value == null ? 0 : 1) - (existed ? 1 : 0);
     }
@@ -109,6 +114,11 @@ final class SessionStore {
       intents.remove(key);
     }
     return existed;
+  }
+
+  /** Whether each COM_QUERY of the client begins with query attributes. */
+  boolean hasQueryAttributes() {
+    return queryAttributes;
   }
 
   boolean pinnedToPrimary() {

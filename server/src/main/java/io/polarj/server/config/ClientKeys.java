@@ -89,6 +89,12 @@ public final class ClientKeys {
           "PEM certificate chain. Together with tls.key it replaces the certificate that SQL clients see.");
   public static final Setting<String> TLS_KEY =
       SUBJECT.declare("tls.key", inputFile(), "", "PEM private key of tls.certificate.");
+  public static final Setting<String> TLS_CLIENT_CA =
+      SUBJECT.declare(
+          "tls.client.ca",
+          inputFile(),
+          "",
+          "PEM certificates of the authorities that issue client certificates, for REQUIRE X509, SUBJECT and ISSUER. If empty, clients are asked for no certificate.");
   public static final Setting<TlsGeneration> TLS_GENERATE =
       SUBJECT.declare(
           "tls.generate",

@@ -48,7 +48,7 @@ final class ForeignOptions {
         innodb_use_native_aio innodb_write_io_threads myisam_recover_options query_cache_limit
         relay_log_recovery table_open_cache_instances thread_stack
         """);
-    ineffective("PolarJ asks SQL clients for no certificate", "ssl_ca ssl_capath");
+    ineffective("give the authorities for client certificates in one file, --ssl-ca", "ssl_capath");
     ineffective("the performance schema is always on, and has no options", PERFORMANCE_SCHEMA);
     ineffective("the container engine sets it", "open_files_limit user");
     ineffective("each node derives a unique ID from its cluster", "server_id");

@@ -92,6 +92,7 @@ record ServerOptions(Map<String, MysqldOption> settings, VariableOptions variabl
           option.as(
               ClientKeys.TLS_GENERATE.name(),
               option.has("ON") ? "always" : option.has("OFF") ? "never" : value);
+      case "ssl_ca" -> option.as(ClientKeys.TLS_CLIENT_CA.name(), value);
       case "ssl_cert" -> option.as(ClientKeys.TLS_CERTIFICATE.name(), value);
       case "ssl_key" -> option.as(ClientKeys.TLS_KEY.name(), value);
       default -> option;

@@ -109,6 +109,9 @@ final class SqlFront {
           "require.secure.transport = on would refuse every client, because the cluster has no"
               + " certificate; set tls.generate = always, or tls.certificate and tls.key");
     }
+    if (!settings.get(ClientKeys.TLS_CLIENT_CA).isEmpty()) {
+      globals.define("ssl_ca", settings.get(ClientKeys.TLS_CLIENT_CA));
+    }
     globals.define("require_secure_transport", settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT));
   }
 

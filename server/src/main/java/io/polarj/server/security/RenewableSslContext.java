@@ -2,6 +2,7 @@ package io.polarj.server.security;
 
 import com.google.common.base.Suppliers;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.polarj.platform.net.tls.FileChanges;
@@ -42,13 +43,14 @@ final class RenewableSslContext extends SslContext {
   private final Loader loader;
   private Version version;
 
-  RenewableSslContext(Path certificate, Path key) throws IOException {
-    this(certificate, key, () -> load(certificate, key));
+  /** With {@code clients}, which may be null, it asks each client for a certificate. */
+  RenewableSslContext(Path certificate, Path key, ClientAuthorities clients) throws IOException {
+    this(certificate, key, () -> load(certificate, key, clients));
   }
 
   /** For the {@link GeneratedCertificate}. */
-  RenewableSslContext(Path keyAndCertificate) throws IOException {
-    this(keyAndCertificate, keyAndCertificate, () -> loadGenerated(keyAndCertificate));
+  RenewableSslContext(Path keyAndCertificate, ClientAuthorities clients) throws IOException {
+    this(keyAndCertificate, keyAndCertificate, () -> loadGenerated(keyAndCertificate, clients));
   }
 
   private RenewableSslContext(Path certificate, Path key, Loader loader) throws IOException {
@@ -58,7 +60,8 @@ final class RenewableSslContext extends SslContext {
     version = loader.load();
   }
 
-  private static Version load(Path certificate, Path key) throws IOException {
+  private static Version load(Path certificate, Path key, ClientAuthorities clients)
+      throws IOException {
     try {
       X509Certificate[] chain = toX509Certificates(certificate.toFile());
       // Netty may return a key of Bouncy Castle, which the JDK's signatures refuse.
@@ -67,7 +70,7 @@ final class RenewableSslContext extends SslContext {
               .generatePrivate(
                   new PKCS8EncodedKeySpec(toPrivateKey(key.toFile(), null).getEncoded()));
       requireMatch(chain[0], privateKey);
-      SslContext context = SslContextBuilder.forServer(privateKey, chain).build();
+      SslContext context = build(SslContextBuilder.forServer(privateKey, chain), clients);
       return new Version(() -> context, chain[0].getNotAfter().toInstant());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(
@@ -76,19 +79,28 @@ final class RenewableSslContext extends SslContext {
   }
 
   /** Loading the JDK's TLS would delay every start, so it waits for a client that wants it. */
-  private static Version loadGenerated(Path file) throws IOException {
+  private static Version loadGenerated(Path file, ClientAuthorities clients) throws IOException {
     Pem pem = Pem.read(file);
     X509Certificate certificate = pem.certificates().getFirst();
     PrivateKey key = pem.privateKey();
     return new Version(
         Suppliers.memoize(() -> {
           try {
-            return SslContextBuilder.forServer(key, certificate).build();
+            return build(SslContextBuilder.forServer(key, certificate), clients);
           } catch (SSLException e) {
             throw new IllegalStateException("cannot use " + file, e);
           }
         }),
         certificate.getNotAfter().toInstant());
+  }
+
+  private static SslContext build(SslContextBuilder builder, ClientAuthorities clients)
+      throws SSLException {
+    if (clients != null) {
+      // A resumed session skips certificate validation, and would outlive its certificate.
+      builder.trustManager(clients).clientAuth(ClientAuth.OPTIONAL).sessionTimeout(1);
+    }
+    return builder.build();
   }
 
   private static void requireMatch(X509Certificate certificate, PrivateKey key)

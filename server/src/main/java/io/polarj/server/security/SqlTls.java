@@ -5,6 +5,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
+import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Connection;
 import org.mariadb.jdbc.Driver;
@@ -22,6 +24,8 @@ import org.mariadb.jdbc.export.SslMode;
 
 /** The TLS contexts of a SQL port, and the connections of PolarJ's own clients to it. */
 public final class SqlTls {
+  private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
+
   private SqlTls() {}
 
   /** Connects as configured, or with unverified TLS if the server refuses an unencrypted client. */
@@ -39,29 +43,53 @@ public final class SqlTls {
 
   /** Presents tls.certificate, the host's certificate or the generated one. Null without any. */
   public static SslContext forClients(Settings settings) {
+    ClientAuthorities clients = clientAuthorities(settings);
     Optional<Path> generated =
         settings
             .generatedTlsDirectory()
             .map(directory -> directory.resolve(GeneratedCertificate.SERVER_FILE))
             .filter(Files::exists);
     if (generated.isPresent()) {
-      return withGeneratedCertificate(generated.get());
+      return withGeneratedCertificate(generated.get(), clients);
     }
     String certificate = settings.get(ClientKeys.TLS_CERTIFICATE);
     if (certificate.isEmpty()) {
-      return withHostCertificate(settings, ClientAuth.NONE, "TLSv1.3", "TLSv1.2");
+      return withHostCertificate(settings, clients);
     }
     try {
       return new RenewableSslContext(
-          Path.of(certificate), Path.of(settings.get(ClientKeys.TLS_KEY)));
+          Path.of(certificate), Path.of(settings.get(ClientKeys.TLS_KEY)), clients);
     } catch (IOException e) {
       throw new StartException("settings tls.certificate and tls.key: " + e.getMessage(), e);
     }
   }
 
-  private static SslContext withGeneratedCertificate(Path file) {
+  /** Null if clients are asked for no certificate. */
+  private static ClientAuthorities clientAuthorities(Settings settings) {
+    String file = settings.get(ClientKeys.TLS_CLIENT_CA);
     try {
-      return new RenewableSslContext(file);
+      return file.isEmpty() ? null : new ClientAuthorities(Path.of(file));
+    } catch (IOException e) {
+      throw new StartException("setting tls.client.ca: " + e.getMessage(), e);
+    }
+  }
+
+  private static SslContext withHostCertificate(Settings settings, ClientAuthorities clients) {
+    Optional<MutualTls> host = ClusterSecurity.tls(settings);
+    if (clients == null) {
+      return host.map(tls -> server(tls.context(), ClientAuth.NONE, PROTOCOLS)).orElse(null);
+    }
+    if (host.isEmpty()) {
+      throw new StartException(
+          "tls.client.ca needs TLS, but the cluster has no certificate; set tls.generate = always,"
+              + " or tls.certificate and tls.key");
+    }
+    return server(MutualTls.context(host.get().keys(), clients), ClientAuth.OPTIONAL, PROTOCOLS);
+  }
+
+  private static SslContext withGeneratedCertificate(Path file, ClientAuthorities clients) {
+    try {
+      return new RenewableSslContext(file, clients);
     } catch (IOException e) {
       throw new StartException(
           "%s. Delete the files in %s and restart the cluster to get new ones"
@@ -79,22 +107,20 @@ public final class SqlTls {
 
   /** Mutual TLS with the cluster's certificates. Null for a cluster without them. */
   public static SslContext forStandbys(Settings settings) {
-    return withHostCertificate(settings, ClientAuth.REQUIRE, "TLSv1.3");
+    return ClusterSecurity.tls(settings)
+        .map(tls -> server(tls.context(), ClientAuth.REQUIRE, "TLSv1.3"))
+        .orElse(null);
   }
 
-  private static SslContext withHostCertificate(
-      Settings settings, ClientAuth clientAuth, String... protocols) {
-    return ClusterSecurity.tls(settings)
-        .map(tls ->
-            new JdkSslContext(
-                tls.context(),
-                /* isClient= */ false,
-                /* ciphers= */ null,
-                IdentityCipherSuiteFilter.INSTANCE,
-                ApplicationProtocolConfig.DISABLED,
-                clientAuth,
-                protocols,
-                /* startTls= */ false))
-        .orElse(null);
+  private static SslContext server(SSLContext context, ClientAuth clientAuth, String... protocols) {
+    return new JdkSslContext(
+        context,
+        /* isClient= */ false,
+        /* ciphers= */ null,
+        IdentityCipherSuiteFilter.INSTANCE,
+        ApplicationProtocolConfig.DISABLED,
+        clientAuth,
+        protocols,
+        /* startTls= */ false);
   }
 }

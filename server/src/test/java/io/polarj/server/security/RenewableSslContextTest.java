@@ -21,7 +21,7 @@ final class RenewableSslContextTest {
     Path certificate = directory.resolve("certificate.pem");
     Path key = directory.resolve("key.pem");
     Files.copy(Files.copy(issue(10), certificate), key);
-    RenewableSslContext context = new RenewableSslContext(certificate, key);
+    RenewableSslContext context = new RenewableSslContext(certificate, key, null);
     Instant first = context.expiry();
 
     Path renewed = issue(100);

@@ -116,6 +116,8 @@ final class Actions {
       case SessionCommand.Use _ -> "USE";
       case SessionCommand.Kill kill -> kill.connection() ? "KILL" : "KILL QUERY";
       case SessionCommand.Do _ -> "DO";
+      case SessionCommand.BuiltInComponent component ->
+          component.install() ? "INSTALL COMPONENT" : "UNINSTALL COMPONENT";
       case SessionCommand.LockTables _ -> "LOCK TABLES";
       case SessionCommand.UnlockTables _ -> "UNLOCK TABLES";
       case SessionCommand.Flush flush ->

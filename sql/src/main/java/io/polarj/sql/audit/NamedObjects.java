@@ -260,6 +260,7 @@ final class NamedObjects {
           SessionCommand.ResetList _,
           SessionCommand.Kill _,
           SessionCommand.Do _,
+          SessionCommand.BuiltInComponent _,
           SessionCommand.UnlockTables _,
           SessionCommand.Diagnostics _,
           SessionCommand.Standby _ -> {}

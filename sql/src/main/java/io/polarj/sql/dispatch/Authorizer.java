@@ -75,6 +75,9 @@ final class Authorizer {
     if (privileges.unrestricted()) {
       return;
     }
+    if (!setsOwnPassword(statement)) {
+      session.security().requireCurrentPassword();
+    }
     switch (statement) {
       case Statement.Query _, Statement.Dml _, Statement.Explain _ -> {} // checked by the binder
       case NamedCommand _ -> {} // the prepared statement is checked when it runs
@@ -260,6 +263,7 @@ final class Authorizer {
           SessionCommand.ReleaseSavepoint _,
           SessionCommand.Xa _,
           SessionCommand.Do _,
+          SessionCommand.BuiltInComponent _,
           SessionCommand.UnlockTables _,
           SessionCommand.Diagnostics _ -> {}
       // The session's parts check these two, because they are also protocol commands.
@@ -419,6 +423,12 @@ final class Authorizer {
       case AccountCommand.ShowGrants show -> inspect(show.user(), Resource.table("mysql", "user"));
       case AccountCommand.ShowCreateUser show -> inspect(show.user(), Resource.database("mysql"));
     }
+  }
+
+  private boolean setsOwnPassword(Statement statement) {
+    return statement instanceof AccountCommand.AlterUser alter
+        && alter.users().stream()
+            .allMatch(spec -> isSelf(spec.user()) && spec.credentials() != null);
   }
 
   private boolean isSelf(AccountReference user) {

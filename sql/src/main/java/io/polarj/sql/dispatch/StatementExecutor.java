@@ -187,6 +187,7 @@ public final class StatementExecutor {
 
   /** Runs a query or DML statement, whose target may be a system table. */
   private void runOnAnyTable(boolean inserts, Consumer<ResultSink> statement, ResultSink sink) {
+    session.security().requireCurrentPassword();
     try {
       statement.accept(sink);
     } catch (SqlException e) {
@@ -331,6 +332,7 @@ public final class StatementExecutor {
           SessionCommand.SetVariables _,
           SessionCommand.Use _,
           SessionCommand.Do _,
+          SessionCommand.BuiltInComponent _,
           SessionCommand.UnlockTables _,
           SessionCommand.Checksum _,
           SessionCommand.Diagnostics _,
@@ -428,6 +430,9 @@ public final class StatementExecutor {
                 SqlError.INTERNAL, "Internal error: " + e + "; see the server log for details", e);
           }
         };
+    if (told.error() == SqlError.QUERY_INTERRUPTED && session.statement().remainingNanos() <= 0) {
+      told = SqlError.QUERY_TIMEOUT.with(); // The time limit has interrupted a wait for a lock.
+    }
     told = session.placement().translate(told);
     session.warnings().add(Warnings.Entry.of(told));
     session.counters().rowCount(-1);

@@ -42,7 +42,14 @@ final class StoredSyntax {
               Pattern.COMMENTS));
 
   private static final Map<String, Pattern> SINCE_0_6 =
-      Map.of("an ODBC escape such as {fn ...}", Pattern.compile(" \\{ (?!(D|T|TS|OJ) )"));
+      Map.of(
+          "query attributes",
+          Pattern.compile("(?<! \\.) MYSQL_QUERY_ATTRIBUTE_STRING \\(|INSTALL COMPONENT '"),
+          "a certificate requirement or password expiry",
+          Pattern.compile(
+              " REQUIRE (X509|SUBJECT|ISSUER|CIPHER) | PASSWORD EXPIRE (?!DEFAULT|NEVER|ACCOUNT LOCK)"),
+          "an ODBC escape such as {fn ...}",
+          Pattern.compile(" \\{ (?!(D|T|TS|OJ) )"));
 
   private StoredSyntax() {}
 

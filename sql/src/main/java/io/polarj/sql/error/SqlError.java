@@ -303,6 +303,18 @@ public enum SqlError implements ErrorCode {
   CHECK_NOT_IMPLEMENTED(1178, "42000", "The storage engine for the table doesn't support %s"),
   TABLE_CANT_HANDLE_FT(1214, "HY000", "The used table type doesn't support FULLTEXT indexes"),
   PLUGIN_IS_NOT_LOADED(1524, "HY000", "Plugin '%s' is not loaded"),
+  DUP_ARGUMENT(1225, "HY000", "Option '%s' used twice in statement"),
+  NEW_ABORTING_CONNECTION(
+      1184, "08S01", "Aborted connection %d to db: '%s' user: '%s' host: '%s' (%s)"),
+  MUST_CHANGE_PASSWORD(
+      1820,
+      "HY000",
+      "You must reset your password using ALTER USER statement before executing this statement."),
+  MUST_CHANGE_PASSWORD_LOGIN(
+      1862,
+      "HY000",
+      "Your password has expired. To log in you must change it using a client that supports"
+          + " expired passwords."),
   PASSWORD_FORMAT(1827, "HY000", "The password hash doesn't have the expected format."),
   ACCOUNT_LOCKED(3118, "HY000", "Access denied for user %s. Account is locked."),
   AUDIT_API_ABORT(3164, "HY000", "Aborted by the audit log: %s."),
@@ -853,8 +865,12 @@ public enum SqlError implements ErrorCode {
 
   /** Creates a syntax error at the given offset of the statement. */
   public static SqlException syntax(String statement, int offset) {
-    String near = statement.substring(offset, Math.min(statement.length(), offset + NEAR_LENGTH));
-    long line = 1 + statement.substring(0, offset).chars().filter(c -> c == '\n').count();
+    // As in MySQL, the white space around the statement does not count.
+    String text = statement.stripTrailing();
+    String rest = text.substring(Math.min(offset, text.length())).stripLeading();
+    String before = text.substring(0, text.length() - rest.length()).stripLeading();
+    String near = rest.substring(0, Math.min(rest.length(), NEAR_LENGTH));
+    long line = 1 + before.chars().filter(c -> c == '\n').count();
     return PARSE.with(
         "check the manual that corresponds to your MySQL server version for the right syntax to use near '"
             + near

@@ -41,7 +41,7 @@ final class TimeLimit {
   }
 
   static void beforeRunning(Session session, StatementPlan plan) {
-    if (plan.reads() && !plan.writes()) {
+    if (plan.reads()) {
       limit(session, plan.basis().hints().maxExecutionMillis());
     } else {
       session.statement().limitTime(0);

@@ -4,12 +4,14 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.CertificateRequirement;
 import io.polarj.sql.metadata.account.Credentials;
 import io.polarj.sql.metadata.account.ResourceLimit;
 import io.polarj.sql.parse.ast.AccountCommand;
 import io.polarj.sql.parse.ast.AccountCommand.AlterUser;
 import io.polarj.sql.parse.ast.AccountCommand.CreateUser;
 import io.polarj.sql.parse.ast.AccountCommand.DropUser;
+import io.polarj.sql.parse.ast.AccountCommand.Expiry;
 import io.polarj.sql.parse.ast.AccountCommand.LoginOptions;
 import io.polarj.sql.parse.ast.AccountCommand.RenameUser;
 import io.polarj.sql.parse.ast.AccountCommand.Renaming;
@@ -20,11 +22,11 @@ import io.polarj.sql.parse.ast.AccountCommand.ShowCreateUser;
 import io.polarj.sql.parse.ast.AccountCommand.ShowGrants;
 import io.polarj.sql.parse.ast.AccountCommand.UserSpec;
 import io.polarj.sql.parse.ast.AccountReference;
-import io.polarj.sql.parse.ast.SqlOption;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.value.json.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,12 +37,14 @@ import java.util.stream.Stream;
 final class AccountParser {
   private static final int MAX_USER_LENGTH = 32;
   private static final int MAX_HOST_LENGTH = 255;
+  private static final int MAX_LIFETIME_DAYS = 65_535;
+
+  /** The capacity of the columns of mysql.user. */
+  private static final int MAX_REQUIREMENT_BYTES = 65_535;
 
   /** Options that ask for PolarJ's only behavior. */
   private static final List<String> DEFAULT_OPTIONS =
       List.of(
-          "PASSWORD EXPIRE DEFAULT",
-          "PASSWORD EXPIRE NEVER",
           "PASSWORD HISTORY DEFAULT",
           "PASSWORD HISTORY 0",
           "PASSWORD REUSE INTERVAL DEFAULT",
@@ -147,7 +151,7 @@ final class AccountParser {
         true,
         ifNotExists,
         List.of(),
-        new LoginOptions(false, true));
+        LoginOptions.ROLE);
   }
 
   private AccountCommand alterUser() {
@@ -231,23 +235,22 @@ final class AccountParser {
   private LoginOptions options() {
     Boolean ssl = null;
     Boolean locked = null;
+    CertificateRequirement certificate = null;
+    Expiry expiry = null;
     Map<ResourceLimit, Long> limits = new EnumMap<>(ResourceLimit.class);
     while (tokens.peek().kind() == TokenKind.WORD
+        && !tokens.peek().is("AND")
         && !tokens.peek().is("COMMENT")
         && !tokens.peek().is("ATTRIBUTE")) {
-      if (tokens.acceptAll("REQUIRE", "SSL")) {
-        ssl = true;
-      } else if (tokens.acceptAll("REQUIRE", "NONE")) {
-        ssl = false;
+      if (tokens.accept("REQUIRE")) {
+        ssl = !tokens.accept("NONE");
+        certificate = ssl && !tokens.accept("SSL") ? certificate() : null;
       } else if (tokens.accept("WITH")) {
         readLimits(limits);
       } else if (tokens.acceptAll("ACCOUNT", "LOCK")) {
         locked = true;
-      } else if (tokens.peek(2).is("ACCOUNT")
-          && tokens.peek(3).is("LOCK")
-          && tokens.acceptAll("PASSWORD", "EXPIRE")) {
-        // MySQL prints this for every role.
-        tokens.outline().add(SqlOption.PASSWORD_EXPIRE, "", tokens.spanFrom(tokens.mark() - 2));
+      } else if (tokens.acceptAll("PASSWORD", "EXPIRE")) {
+        expiry = expiry();
       } else if (tokens.acceptAll("ACCOUNT", "UNLOCK")) {
         locked = false;
       } else if (DEFAULT_OPTIONS.stream().noneMatch(this::acceptOption)) {
@@ -256,7 +259,54 @@ final class AccountParser {
             "the account option " + tokens.peek().upper() + second);
       }
     }
-    return new LoginOptions(ssl, locked, limits, attribute());
+    return new LoginOptions(ssl, locked, limits, attribute(), certificate, expiry);
+  }
+
+  private CertificateRequirement certificate() {
+    if (tokens.accept("X509")) {
+      return CertificateRequirement.ANY;
+    }
+    Map<String, String> parts = new HashMap<>();
+    do {
+      if (!atCertificatePart()) {
+        throw tokens.syntaxError();
+      }
+      String part = tokens.next().upper();
+      String value = tokens.quotedString();
+      if (value.getBytes(StandardCharsets.UTF_8).length > MAX_REQUIREMENT_BYTES) {
+        throw SqlError.WRONG_STRING_LENGTH.with(
+            value.substring(0, 70), part, MAX_REQUIREMENT_BYTES);
+      }
+      if (parts.put(part, value) != null) {
+        throw SqlError.DUP_ARGUMENT.with(part);
+      }
+    } while (tokens.accept("AND") || atCertificatePart());
+    return new CertificateRequirement(
+        parts.getOrDefault("SUBJECT", ""),
+        parts.getOrDefault("ISSUER", ""),
+        parts.getOrDefault("CIPHER", ""));
+  }
+
+  private boolean atCertificatePart() {
+    return Stream.of("SUBJECT", "ISSUER", "CIPHER").anyMatch(tokens.peek()::is);
+  }
+
+  private Expiry expiry() {
+    if (tokens.accept("DEFAULT")) {
+      return new Expiry.Lifetime(null);
+    }
+    if (tokens.accept("NEVER")) {
+      return new Expiry.Lifetime(0);
+    }
+    if (!tokens.accept("INTERVAL")) {
+      return new Expiry.Now();
+    }
+    long days = tokens.number();
+    tokens.expect("DAY");
+    if (days < 1 || days > MAX_LIFETIME_DAYS) {
+      throw SqlError.WRONG_TEMPORAL_VALUE.with("DAY", days);
+    }
+    return new Expiry.Lifetime((int) days);
   }
 
   private String attribute() {

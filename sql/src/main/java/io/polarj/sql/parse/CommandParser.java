@@ -101,10 +101,19 @@ final class CommandParser {
       case "STANDBY" -> this::standby;
       case "CHECKSUM" -> this::checksum;
       case "FLASHBACK" -> this::flashback;
-      case "HANDLER", "RESET", "SHUTDOWN", "INSTALL", "UNINSTALL", "HELP" ->
-          throw SqlError.NOT_SUPPORTED_YET.with(first);
+      case "INSTALL", "UNINSTALL" -> () -> component(first);
+      case "HANDLER", "RESET", "SHUTDOWN", "HELP" -> throw SqlError.NOT_SUPPORTED_YET.with(first);
       default -> null;
     };
+  }
+
+  private Statement.Command component(String verb) {
+    if (!tokens.accept("COMPONENT")
+        || !tokens.list(tokens::quotedString).stream()
+            .allMatch("file://component_query_attributes"::equals)) {
+      throw SqlError.NOT_SUPPORTED_YET.with(verb);
+    }
+    return new SessionCommand.BuiltInComponent(verb.equals("INSTALL"));
   }
 
   /** Before a table name, EXPLAIN is a synonym for SHOW COLUMNS. */

@@ -52,6 +52,7 @@ public final class ProgramRules {
       case Statement.Dml _,
           ProgramCommand _,
           SessionCommand.Do _,
+          SessionCommand.BuiltInComponent _,
           SessionCommand.Kill _,
           SessionCommand.SetSavepoint _,
           SessionCommand.RollbackToSavepoint _,

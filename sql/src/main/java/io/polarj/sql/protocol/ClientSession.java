@@ -129,7 +129,7 @@ public final class ClientSession {
             .statistics()
             .compression(client.compression().algorithm().sqlName(), client.compression().level());
       }
-      commands.completeHandshake(standby.isPresent() ? "" : client.schema());
+      commands.completeLogin(standby.isPresent() ? "" : client.schema());
     } catch (SqlException e) {
       session.audit().loginEnded(e);
       new ReplyWriter(packets.writer(), Capabilities.OFFERED)

@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import com.google.common.primitives.Bytes;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.audit.Footprint;
@@ -25,6 +26,7 @@ import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.sql.protocol.reply.TextRowWriter;
 import io.polarj.sql.protocol.statement.MeasuredStatements;
 import io.polarj.sql.protocol.statement.PreparedStatements;
+import io.polarj.sql.protocol.statement.QueryAttributes;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.ConnectionAttributes;
 import io.polarj.sql.session.Session;
@@ -37,7 +39,6 @@ import io.polarj.sql.session.result.RowCollector;
 import io.polarj.sql.session.transfer.SessionState;
 import io.polarj.sql.session.transfer.StateChange;
 import io.polarj.sql.value.charset.TextCodec;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,6 +81,7 @@ public final class CommandPhase implements AutoCloseable {
   private final ServerInfo server;
   private final Handshake handshake;
   private final ReplyWriter reply;
+  private final StatementExecutor statements;
   private final MeasuredStatements executor;
   private final PreparedStatements prepared;
   private final boolean foundRows;
@@ -100,10 +102,10 @@ public final class CommandPhase implements AutoCloseable {
     this.server = server.engine().server();
     this.handshake = handshake;
     this.reply = new ReplyWriter(channel.writer(), caps);
-    StatementExecutor statements =
+    this.statements =
         new StatementExecutor(server.engine(), session, ClientFile.source(channel, session, caps));
     this.executor = new MeasuredStatements(statements, session);
-    this.prepared = new PreparedStatements(reply, session, statements);
+    this.prepared = new PreparedStatements(reply, session, statements, hasAttributes(caps));
     this.namedStatements = statements.namedStatements();
     this.capabilities = caps;
     this.foundRows = (caps & Capabilities.FOUND_ROWS) != 0;
@@ -111,8 +113,18 @@ public final class CommandPhase implements AutoCloseable {
     this.multiStatements = (caps & Capabilities.MULTI_STATEMENTS) != 0;
   }
 
-  /** Selects the database that the client requested, and sends the OK that ends the handshake. */
-  void completeHandshake(String schema) {
+  private static boolean hasAttributes(int capabilities) {
+    return (capabilities & Capabilities.QUERY_ATTRIBUTES) != 0;
+  }
+
+  /** Prepares a new connection's session, and sends the OK that ends the handshake. */
+  void completeLogin(String schema) {
+    beginSession(schema);
+    InitConnect.run(session, statements);
+    confirmLogin();
+  }
+
+  private void beginSession(String schema) {
     session.counters().countsFoundRows(foundRows);
     if (interactive) {
       session
@@ -123,6 +135,9 @@ public final class CommandPhase implements AutoCloseable {
       session.database().use(schema);
     }
     session.audit().loginEnded(null);
+  }
+
+  private void confirmLogin() {
     reply.ok(session, 0, 0, 0, "");
     channel.flush();
   }
@@ -167,6 +182,8 @@ public final class CommandPhase implements AutoCloseable {
       out.text(session.statistics().compression()).integer(session.statistics().compressionLevel());
       session.security().tls().write(out);
       session.security().attributes().write(out);
+      session.security().tls().writeCertificate(out);
+      out.flag(session.security().passwordExpired());
       return out.toBytes();
     }
 
@@ -184,6 +201,10 @@ public final class CommandPhase implements AutoCloseable {
         session.security().tls(ClientTls.read(in));
         session.security().attributes(ConnectionAttributes.read(in));
       }
+      if (in.hasMore()) { // release 0.5 sends neither
+        session.security().tls(session.security().tls().withCertificateFrom(in));
+        session.security().passwordExpired(in.flag());
+      }
     }
   }
 
@@ -194,8 +215,7 @@ public final class CommandPhase implements AutoCloseable {
     if (text == null) {
       return null;
     }
-    byte[] bytes = text.get();
-    return ByteBuffer.allocate(1 + bytes.length).put((byte) QUERY).put(bytes).array();
+    return text.get();
   }
 
   /** Writes the reply to a command and releases its payload. The caller flushes. */
@@ -223,6 +243,7 @@ public final class CommandPhase implements AutoCloseable {
     } catch (OutOfMemoryError e) {
       fail(SqlError.OUT_OF_RESOURCES.with());
     } finally {
+      session.statement().attributes(null);
       commandMemory.close();
       packet.payload().release();
     }
@@ -250,7 +271,6 @@ public final class CommandPhase implements AutoCloseable {
 
   private void count(int command) {
     switch (command) {
-      case STMT_PREPARE -> session.statistics().increment(StatusCounter.COM_STMT_PREPARE);
       case STMT_EXECUTE -> session.statistics().increment(StatusCounter.COM_STMT_EXECUTE);
       case STMT_FETCH -> session.statistics().increment(StatusCounter.COM_STMT_FETCH);
       case STMT_RESET -> session.statistics().increment(StatusCounter.COM_STMT_RESET);
@@ -271,11 +291,14 @@ public final class CommandPhase implements AutoCloseable {
   }
 
   private void dispatch(int command, PacketReader in) throws PacketChannel.Closed {
+    if (command != QUERY && command != STMT_PREPARE && command != PING && command != SET_OPTION) {
+      session.security().requireCurrentPassword();
+    }
     if (command == PROCESS_KILL || command == RESET_CONNECTION || command == CHANGE_USER) {
       session.placement().requirePrimary();
     }
     switch (command) {
-      case QUERY -> query(decodeStatement(in.readRest()));
+      case QUERY -> query(in);
 
       case STMT_PREPARE -> prepared.prepare(decodeStatement(in.readRest()));
 
@@ -351,7 +374,8 @@ public final class CommandPhase implements AutoCloseable {
     prepared.clear();
     ended = true;
     try {
-      completeHandshake(handshake.changeUser(in));
+      beginSession(handshake.changeUser(in, capabilities));
+      confirmLogin();
     } catch (SqlException e) {
       session.audit().loginEnded(e);
       throw e;
@@ -368,7 +392,10 @@ public final class CommandPhase implements AutoCloseable {
     return clientCodec().decodeStatement(bytes, !session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES));
   }
 
-  private void query(String text) {
+  private void query(PacketReader in) {
+    byte[] attributes = in.readBytes(hasAttributes(capabilities) ? QueryAttributes.length(in) : 0);
+    session.statement().attributes(QueryAttributes.ofQuery(attributes, clientCodec()));
+    String text = decodeStatement(in.readRest());
     StatementSplitter statements = new StatementSplitter(text);
     boolean more = statements.hasNext();
     if (!more) {
@@ -387,7 +414,11 @@ public final class CommandPhase implements AutoCloseable {
       if (!first) {
         StatementSplitter later = statements;
         unfinished =
-            () -> before.encode(later.hasNext() ? statement + ";" + later.rest() : statement);
+            () ->
+                Bytes.concat(
+                    new byte[] {QUERY},
+                    attributes,
+                    before.encode(later.hasNext() ? statement + ";" + later.rest() : statement));
         reply.out().send();
         betweenStatements.run();
       }

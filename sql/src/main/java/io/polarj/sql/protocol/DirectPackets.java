@@ -2,11 +2,11 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
-import io.netty.handler.ssl.SslHandler;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.packet.BlockingChannel;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.CompressionCodec;
+import io.polarj.sql.protocol.packet.EstablishedTls;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
@@ -17,8 +17,6 @@ import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 
 /** The packets of a client that is connected to this node. */
 final class DirectPackets implements PacketChannel {
@@ -143,23 +141,7 @@ final class DirectPackets implements PacketChannel {
 
   @Override
   public ClientTls tls() {
-    SslHandler handler = io.channel().pipeline().get(SslHandler.class);
-    if (handler == null) {
-      return ClientTls.NONE;
-    }
-    SSLSession session = handler.engine().getSession();
-    return new ClientTls(
-        session.getProtocol(),
-        session.getCipherSuite(),
-        handler.engine().getNeedClientAuth() && isAuthenticated(session));
-  }
-
-  private static boolean isAuthenticated(SSLSession session) {
-    try {
-      return session.getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException _) {
-      return false;
-    }
+    return EstablishedTls.of(io.channel().pipeline());
   }
 
   @Override

@@ -3,13 +3,16 @@ package io.polarj.sql.protocol;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.CertificateRequirement;
 import io.polarj.sql.metadata.account.Credentials;
 import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.metadata.variable.LoginVariables;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
@@ -32,12 +35,15 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The connection phase: the greeting, optional TLS, the client's response, an authentication method
  * switch if the client prefers another, and the result. Reads only one packet at a time.
  */
 public final class Handshake {
+  private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
   private static final int UTF8MB4 = 255;
 
   /** The contents of the client's handshake response. The compression is null without one. */
@@ -88,7 +94,7 @@ public final class Handshake {
     boolean answered =
         named == server.defaultPlugin()
             || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
-    logIn(response.user(), named, answered ? response.answer() : null);
+    logIn(response.user(), named, answered ? response.answer() : null, response.capabilities());
     session.security().attributes(response.attributes());
     return new Result(
         response.capabilities(), response.user(), response.schema(), response.compression());
@@ -100,7 +106,7 @@ public final class Handshake {
    * @param named null if the client has named no method or an unknown one
    * @param firstAnswer null if the client has not answered the nonce
    */
-  private void logIn(String user, AuthPlugin named, byte[] firstAnswer)
+  private void logIn(String user, AuthPlugin named, byte[] firstAnswer, int capabilities)
       throws PacketChannel.Closed {
     session.audit().loginBegan(user);
     if (!encrypted && session.variable(Variables.REQUIRE_SECURE_TRANSPORT)) {
@@ -115,12 +121,22 @@ public final class Handshake {
       boolean fast = Accounts.proves(credentials, plugin, answer, nonce);
       if (account == null
           || !(fast || (answer.length > 0 && sendsPassword(credentials)))
-          || (account.login().requireSsl() && !encrypted)) {
+          || !meetsRequirement(account)) {
         throw SqlError.ACCESS_DENIED.with(user, host, answer.length > 0 ? "YES" : "NO");
       }
       if (account.login().locked()) {
         session.statistics().increment(StatusCounter.LOCKED_CONNECTS);
         throw SqlError.ACCOUNT_LOCKED.with(new AccountName(user, host).quoted());
+      }
+      boolean expired =
+          account
+              .login()
+              .expiry()
+              .isDue(
+                  session.services().clock().wallTime(),
+                  session.variable(LoginVariables.DEFAULT_PASSWORD_LIFETIME));
+      if (expired && (capabilities & Capabilities.CAN_HANDLE_EXPIRED_PASSWORDS) == 0) {
+        throw SqlError.MUST_CHANGE_PASSWORD_LOGIN.with();
       }
       boolean configured = server.accounts().configuredUsers().contains(user);
       session
@@ -133,11 +149,22 @@ public final class Handshake {
         channel.writer().begin().writeByte(1).writeByte(3).end(); // fast authentication succeeded
       }
       session.security().logIn(account.name(), server.accounts().configuredUsers());
+      session.security().passwordExpired(expired);
       session.audit().admitLogin();
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", "");
     }
     session.security().user(user + "@" + host);
+  }
+
+  /** The client is not told why it fails, so the reason goes to the server's log. */
+  private boolean meetsRequirement(Account account) {
+    CertificateRequirement required = account.login().certificate();
+    String shortfall = required == null ? null : session.security().tls().shortfall(required);
+    if (shortfall != null) {
+      LOG.info("refused a login as {}: {}", account.name().quoted(), shortfall);
+    }
+    return shortfall == null && (encrypted || !account.login().requireSsl());
   }
 
   /** An imported hash can verify only its own method. */
@@ -171,6 +198,10 @@ public final class Handshake {
       if (channel.offersCompression() && allowed.contains(algorithm.sqlName())) {
         offered |= algorithm.capability();
       }
+    }
+    // The proxy may move the session to any node.
+    if (session.services().engine().formatLevel().atLeast(FormatLevel.V0_6)) {
+      offered |= Capabilities.QUERY_ATTRIBUTES;
     }
     int capabilities = channel.offersTls() ? offered | Capabilities.SSL : offered;
     PacketWriter out = channel.writer();
@@ -308,7 +339,7 @@ public final class Handshake {
   /**
    * COM_CHANGE_USER: authenticates another user on an open connection, always with a new challenge.
    */
-  String changeUser(PacketReader in) throws PacketChannel.Closed {
+  String changeUser(PacketReader in, int capabilities) throws PacketChannel.Closed {
     String user = in.readNulTerminated();
     in.skip(in.readByte());
     String schema = in.remaining() > 0 ? in.readNulTerminated() : "";
@@ -318,7 +349,7 @@ public final class Handshake {
     AuthPlugin named = in.remaining() > 0 ? AuthPlugin.named(in.readNulTerminated()) : null;
     ConnectionAttributes attributes =
         in.remaining() > 0 ? readAttributes(in) : session.security().attributes();
-    logIn(user, named, null);
+    logIn(user, named, null, capabilities);
     session.security().attributes(attributes);
     session.reset();
     applyClientCollation();

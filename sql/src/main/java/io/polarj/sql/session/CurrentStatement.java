@@ -45,6 +45,7 @@ public final class CurrentStatement {
   private long timedSinceNanos;
   private boolean hasDeadline;
   private long deadlineNanos;
+  private StatementAttributes attributes;
 
   CurrentStatement(ConnectionMemory memory, Clock clock) {
     this.clock = clock;
@@ -131,6 +132,16 @@ public final class CurrentStatement {
     lists.resize(Math.max(lists.bytes(), bytes));
   }
 
+  /** Sets the query attributes of the command, which may be null. */
+  public void attributes(StatementAttributes sent) {
+    attributes = sent;
+  }
+
+  /** The value of a query attribute, or null. */
+  public String attribute(String name) {
+    return attributes == null ? null : attributes.text(name);
+  }
+
   public void waitState(String state) {
     waitState = state;
   }
@@ -178,6 +189,11 @@ public final class CurrentStatement {
       timedSinceNanos = System.nanoTime();
     }
     deadlineNanos = timedSinceNanos + millis * 1_000_000;
+  }
+
+  /** The time until max_execution_time ends the statement; Long.MAX_VALUE without a limit. */
+  public long remainingNanos() {
+    return hasDeadline ? deadlineNanos - System.nanoTime() : Long.MAX_VALUE;
   }
 
   /** Counts a step of parsing or planning, and throws after KILL or the deadline. */

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class SessionAudit {
+  private static final int MAX_SUBJECT_CHARS = 256;
+
   /** A client chooses its user name before it has authenticated. */
   private static final int MAX_NAME_LENGTH = 256;
 
@@ -110,6 +112,11 @@ public final class SessionAudit {
       JsonLine line = line(connected ? "change_user" : "login", claimedUser);
       if (error == null) {
         line.put("account", account()).put("database", session.currentSchema());
+      }
+      ClientTls.Certificate certificate = session.security().tls().certificate();
+      if (certificate != null) {
+        line.put(
+            "certificate", AuditedStatement.shortened(certificate.subject(), MAX_SUBJECT_CHARS));
       }
       log.append(line.put("error", error == null ? 0 : error.code()), loginReserved);
     }

@@ -49,6 +49,11 @@ record SessionClient(Session session) implements Client {
   }
 
   @Override
+  public long remainingNanos() {
+    return session.statement().remainingNanos();
+  }
+
+  @Override
   public void waitedForRowLock(long nanos) {
     session.statistics().addLockWait(nanos);
   }

@@ -48,6 +48,7 @@ public final class SessionSecurity {
   private volatile ClientTls tls = ClientTls.NONE;
   private volatile ConnectionAttributes attributes = ConnectionAttributes.NONE;
   private boolean tlsOffered;
+  private boolean passwordExpired;
   private Function<String, Credentials> configuredCredentials = _ -> Credentials.NONE;
 
   SessionSecurity(EngineInfo engine, SessionVariables variables, ConnectionMemory memory) {
@@ -112,6 +113,26 @@ public final class SessionSecurity {
 
   public void attributes(ConnectionAttributes sent) {
     attributes = sent;
+  }
+
+  /** Whether the session may do nothing but change its password. */
+  public boolean passwordExpired() {
+    return passwordExpired;
+  }
+
+  public void passwordExpired(boolean expired) {
+    passwordExpired = expired;
+  }
+
+  public void requireCurrentPassword() {
+    if (passwordExpired) {
+      throw SqlError.MUST_CHANGE_PASSWORD.with();
+    }
+  }
+
+  /** The account that logged in, also while a definer's privileges are in effect. */
+  public AccountName loginAccount() {
+    return own.account();
   }
 
   /** Whether clients of this node can use TLS. */

@@ -79,6 +79,37 @@ class AccountFormatTest {
   }
 
   @Test
+  void loginRulesAndGrantorsWaitForTheLevelOfRelease06() throws IOException {
+    List<String> statements =
+        List.of(
+            "ALTER USER other REQUIRE X509",
+            "ALTER USER other PASSWORD EXPIRE",
+            "ALTER USER other PASSWORD EXPIRE INTERVAL 9 DAY",
+            "UPDATE mysql.user SET ssl_type = 'SPECIFIED' WHERE user = 'other'",
+            "UPDATE mysql.user SET password_lifetime = 8 WHERE user = 'other'",
+            "SET GLOBAL default_password_lifetime = 7",
+            "SET PERSIST init_connect = 'DO 1'");
+    server.engine.raiseFormatLevel(FormatLevel.V0_5);
+    for (String sql : statements) {
+      assertThat(root.query(sql).message()).as(sql).contains("0.6", "polarj upgrade finalize");
+    }
+    root.run("CREATE ROLE r");
+    root.run("CREATE TABLE t (a INT)");
+    root.run("GRANT SELECT ON t TO other");
+    root.run("UPDATE mysql.tables_priv SET Grantor = 'x@y'");
+    root.run("ALTER USER admin IDENTIFIED BY 'a' PASSWORD EXPIRE NEVER");
+    root.run("ALTER USER r PASSWORD EXPIRE ACCOUNT LOCK");
+    assertThat(root.run("SELECT @@warning_count").values()).containsExactly("1");
+    assertThat(server.engine.catalog().objects().definitions().values())
+        .allSatisfy(json -> assertThat(json).doesNotContain("certificate", "xpiry", "grantors"));
+
+    server.engine.raiseFormatLevel(FormatLevel.V0_6);
+    for (String sql : statements) {
+      root.run(sql);
+    }
+  }
+
+  @Test
   void raisedLevelKeepsThePrivilegesAndSeparatesThem() throws IOException {
     server.engine.raiseFormatLevel(FormatLevel.V0_3);
     root.run("REVOKE FILE, ALLOW_NONEXISTENT_DEFINER ON *.* FROM admin");

@@ -36,6 +36,9 @@ final class StoredSyntaxTest {
   private static final List<String> NEW_IN_0_6 =
       List.of(
           "CREATE TABLE e1 (a INT, b INT AS ({fn ABS(a)}))",
+          "CREATE VIEW a1 AS SELECT mysql_query_attribute_string('a') a",
+          "CREATE PROCEDURE a2() CREATE USER u REQUIRE X509",
+          "CREATE PROCEDURE a3() ALTER USER u PASSWORD EXPIRE",
           "CREATE PROCEDURE e2() DO {fn ABS(1)}");
 
   @Test

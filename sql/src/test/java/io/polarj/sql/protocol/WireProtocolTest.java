@@ -303,7 +303,7 @@ class WireProtocolTest {
   void setGlobalValidatesAndChangesNothingOnFailure() throws IOException {
     String valid = "SET GLOBAL wait_timeout = 77, ";
     assertThat(client.query(valid + "time_zone = 'Nowhere'").error()).isEqualTo(1298);
-    assertThat(client.query(valid + "init_connect = 'DO 1'").error()).isEqualTo(1235);
+    assertThat(client.query(valid + "partial_revokes = ON").error()).isEqualTo(1235);
     assertThat(client.query(valid + "xa_detach_on_prepare = 0").error()).isEqualTo(1235);
     assertThat(client.query(valid + "sql_mode = 'PAD_CHAR_TO_FULL_LENGTH'").error())
         .isEqualTo(1235);

@@ -180,8 +180,6 @@ class AccountDumpTest {
       strings = {
         "plugin = 'caching_sha2_password', authentication_string = '$A$005$salted'",
         "plugin = 'auth_socket'",
-        "ssl_type = 'X509'",
-        "password_expired = 'Y'",
         "User_attributes = '{\"Restrictions\": []}'"
       })
   void restrictionThatCannotBeEnforcedLocksTheAccount(String assignment) throws Exception {

@@ -39,7 +39,8 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
     return new ClusterTrust(() -> authorities);
   }
 
-  static X509TrustManager pkix(List<X509Certificate> authorities) throws IOException {
+  /** Validates certificates against these authorities, without comparing host names. */
+  public static X509TrustManager pkix(List<X509Certificate> authorities) throws IOException {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);

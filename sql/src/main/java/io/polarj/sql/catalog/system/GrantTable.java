@@ -11,6 +11,7 @@ import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.account.Resource.Level;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -65,6 +66,9 @@ public enum GrantTable {
   }
 
   private Stream<Row> parts(Account account) {
+    Map<Resource, String> grantors =
+        account.grantors().stream()
+            .collect(Collectors.toMap(Account.Grantor::on, Account.Grantor::user, (one, _) -> one));
     return switch (this) {
       case USER ->
           Stream.of(
@@ -85,6 +89,7 @@ public enum GrantTable {
           GrantRows.resources(account, Level.TABLE)
               .map(on ->
                   object(account, on, "Table_name", "Table_priv")
+                      .and("Grantor", grantors.getOrDefault(on, ""))
                       .and(
                           "Column_priv",
                           set("Column_priv", privilege -> onAnyColumn(account, privilege, on))));
@@ -96,6 +101,7 @@ public enum GrantTable {
           GrantRows.resources(account, Level.PROCEDURE, Level.FUNCTION)
               .map(on ->
                   object(account, on, "Routine_name", "Proc_priv")
+                      .and("Grantor", grantors.getOrDefault(on, ""))
                       .and("Routine_type", on.level().name()));
       case ROLE_EDGES ->
           account.roleNames().stream()
@@ -163,12 +169,30 @@ public enum GrantTable {
                 account.grants().stream().filter(grant -> holder(grant) != this),
                 rows.stream().flatMap(row -> grants(row, unsupported)))
             .collect(Collectors.toSet());
-    return new Account(account.name(), login, grants, roles, defaultRoles);
+    return new Account(account.name(), login, grants, roles, defaultRoles, grantors(account, rows));
+  }
+
+  private Set<Account.Grantor> grantors(Account account, List<Row> rows) {
+    if (this != TABLES_PRIV && this != PROCS_PRIV) {
+      return account.grantors();
+    }
+    return Stream.concat(
+            account.grantors().stream().filter(grantor -> holder(grantor.on()) != this),
+            rows.stream()
+                .filter(row -> !row.text("Grantor").isEmpty())
+                .map(row ->
+                    new Account.Grantor(
+                        this == TABLES_PRIV ? table(row) : routine(row), row.text("Grantor"))))
+        .collect(Collectors.toSet());
   }
 
   private static GrantTable holder(Grant grant) {
-    return switch (grant.on().level()) {
-      case GLOBAL -> grant.privilege().dynamic() ? GLOBAL_GRANTS : USER;
+    return grant.privilege().dynamic() ? GLOBAL_GRANTS : holder(grant.on());
+  }
+
+  private static GrantTable holder(Resource resource) {
+    return switch (resource.level()) {
+      case GLOBAL -> USER;
       case DATABASE -> DB;
       case TABLE -> TABLES_PRIV;
       case COLUMN -> COLUMNS_PRIV;
@@ -184,15 +208,14 @@ public enum GrantTable {
       case TABLES_PRIV -> GrantRows.ofSet(row.text("Table_priv"), table(row));
       case COLUMNS_PRIV ->
           GrantRows.ofSet(row.text("Column_priv"), table(row).withColumn(row.text("Column_name")));
-      case PROCS_PRIV ->
-          GrantRows.ofSet(
-              row.text("Proc_priv"),
-              Resource.routine(
-                  row.text("Routine_type").equals("FUNCTION"),
-                  row.text("Db"),
-                  row.text("Routine_name")));
+      case PROCS_PRIV -> GrantRows.ofSet(row.text("Proc_priv"), routine(row));
       case ROLE_EDGES, DEFAULT_ROLES -> Stream.empty();
     };
+  }
+
+  private static Resource routine(Row row) {
+    return Resource.routine(
+        row.text("Routine_type").equals("FUNCTION"), row.text("Db"), row.text("Routine_name"));
   }
 
   private static Resource table(Row row) {

@@ -1,11 +1,18 @@
 package io.polarj.sql.catalog.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.CachingSha2Hash;
+import io.polarj.sql.metadata.account.CertificateRequirement;
 import io.polarj.sql.metadata.account.Credentials;
+import io.polarj.sql.metadata.account.PasswordExpiry;
 import io.polarj.sql.metadata.account.ResourceLimit;
 import io.polarj.sql.value.json.JsonText;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +47,24 @@ final class LoginColumns {
 
   static Row row(Account.Login login) {
     Credentials credentials = login.credentials();
+    PasswordExpiry expiry = login.expiry();
     // Tools such as pt-show-grants recognize a role by its lock and its empty, expired password.
-    boolean role = login.locked() && credentials.authenticationString().isEmpty();
+    // Below format level 0.6, a role is stored without the mark.
+    boolean role =
+        login.recordedExpiry() == null
+            && login.locked()
+            && credentials.authenticationString().isEmpty();
     Row row =
-        Row.of("ssl_type", login.requireSsl() ? "ANY" : "")
+        requirement(login)
             .and("plugin", credentials.plugin())
             .and("authentication_string", credentials.authenticationString())
-            .and("password_expired", role)
+            .and("password_expired", role || expiry.expired())
+            .and("password_lifetime", expiry.lifetimeDays())
+            .and(
+                "password_last_changed",
+                expiry.changedSeconds() == null
+                    ? null
+                    : Instant.ofEpochSecond(expiry.changedSeconds()))
             .and("account_locked", login.locked());
     login.limits().forEach((limit, value) -> row.and(LIMITS.get(limit), value));
     StringJoiner attributes = new StringJoiner(", ", "{", "}").setEmptyValue("");
@@ -61,12 +79,23 @@ final class LoginColumns {
     return attributes.length() == 0 ? row : row.and("User_attributes", attributes.toString());
   }
 
+  private static Row requirement(Account.Login login) {
+    CertificateRequirement certificate = login.certificate();
+    if (certificate == null) {
+      return Row.of("ssl_type", login.requireSsl() ? "ANY" : "");
+    }
+    return Row.of("ssl_type", certificate.equals(CertificateRequirement.ANY) ? "X509" : "SPECIFIED")
+        .and("x509_subject", certificate.subject().getBytes(UTF_8))
+        .and("x509_issuer", certificate.issuer().getBytes(UTF_8))
+        .and("ssl_cipher", certificate.cipher().getBytes(UTF_8));
+  }
+
   static Account.Login login(Row row, Consumer<String> unsupported) {
     String hash = Objects.toString(row.text("authentication_string"), "");
     JsonNode attributes = attributes(row);
     boolean passwordKnown = hasKnownPassword(row.text("plugin"), hash);
     String obstacle =
-        passwordKnown ? restriction(row, attributes) : "a password of " + row.text("plugin");
+        passwordKnown ? restriction(attributes) : "a password of " + row.text("plugin");
     if (obstacle != null) {
       unsupported.accept(
           "is locked, because PolarJ cannot import "
@@ -80,7 +109,32 @@ final class LoginColumns {
         !row.text("ssl_type").isEmpty(),
         row.flag("account_locked") || obstacle != null,
         limits,
-        attributes.path(METADATA).isObject() ? JsonText.print(attributes.get(METADATA)) : null);
+        attributes.path(METADATA).isObject() ? JsonText.print(attributes.get(METADATA)) : null,
+        certificate(row),
+        expiry(row));
+  }
+
+  private static CertificateRequirement certificate(Row row) {
+    return switch (row.text("ssl_type")) {
+      case "X509" -> CertificateRequirement.ANY;
+      case "SPECIFIED" ->
+          new CertificateRequirement(
+              blob(row, "x509_subject"), blob(row, "x509_issuer"), blob(row, "ssl_cipher"));
+      default -> null;
+    };
+  }
+
+  private static String blob(Row row, String column) {
+    return new String((byte[]) row.value(column), UTF_8);
+  }
+
+  private static PasswordExpiry expiry(Row row) {
+    return new PasswordExpiry(
+        row.flag("password_expired"),
+        row.value("password_lifetime") instanceof Long days ? days.intValue() : null,
+        row.value("password_last_changed") instanceof LocalDateTime changed
+            ? changed.toEpochSecond(ZoneOffset.UTC)
+            : null);
   }
 
   private static boolean hasKnownPassword(String plugin, String hash) {
@@ -91,14 +145,7 @@ final class LoginColumns {
   }
 
   /** Null if PolarJ enforces all that the row demands. */
-  private static String restriction(Row row, JsonNode attributes) {
-    if (!List.of("", "ANY").contains(row.text("ssl_type"))) {
-      return "the requirement of a client certificate or cipher";
-    }
-    // MySQL creates every role locked and with an expired password.
-    if (row.flag("password_expired") && !row.flag("account_locked")) {
-      return "an expired password";
-    }
+  private static String restriction(JsonNode attributes) {
     if (attributes.has("multi_factor_authentication")) {
       return "multifactor authentication";
     }

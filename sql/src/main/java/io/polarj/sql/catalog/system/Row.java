@@ -58,6 +58,10 @@ final class Row {
     return (String) values.get(column);
   }
 
+  Object value(String column) {
+    return values.get(column);
+  }
+
   long number(String column) {
     return (Long) values.get(column);
   }

@@ -2,12 +2,12 @@ package io.polarj.sql.exec.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.api.CatalogObjects;
-import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.AccountCatalog;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Credentials;
+import io.polarj.sql.metadata.account.PasswordExpiry;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.ResourceLimit;
 import io.polarj.sql.parse.ast.AccountCommand;
@@ -16,6 +16,7 @@ import io.polarj.sql.parse.ast.AccountCommand.ChangePrivileges;
 import io.polarj.sql.parse.ast.AccountCommand.ChangeRoles;
 import io.polarj.sql.parse.ast.AccountCommand.CreateUser;
 import io.polarj.sql.parse.ast.AccountCommand.DropUser;
+import io.polarj.sql.parse.ast.AccountCommand.Expiry;
 import io.polarj.sql.parse.ast.AccountCommand.LoginOptions;
 import io.polarj.sql.parse.ast.AccountCommand.RenameUser;
 import io.polarj.sql.parse.ast.AccountCommand.Renaming;
@@ -28,6 +29,7 @@ import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.json.JsonDocuments;
 import io.polarj.sql.value.json.JsonText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -127,9 +129,10 @@ final class AccountChanges {
       fail(operation, name, create.ifNotExists());
       return;
     }
-    Account account =
-        Account.of(
-            name, login(new Account.Login(Credentials.NONE, false, false), user, create.options()));
+    Account.Login initial =
+        new Account.Login(Credentials.NONE, false, false)
+            .withExpiry(PasswordExpiry.NONE.afterChange(session.services().clock().wallTime()));
+    Account account = Account.of(name, login(initial, user, create.options()));
     for (AccountName role : create.defaultRoles()) {
       account = account.withRole(grantable(role), false);
     }
@@ -150,22 +153,36 @@ final class AccountChanges {
   }
 
   private Account.Login login(Account.Login old, UserSpec user, LoginOptions options) {
-    if (options.limits().values().stream().anyMatch(limit -> limit > 0)) {
-      session.services().engine().requireFormat(FormatLevel.V0_3, "An account limit");
-    }
-    if (user.credentials() != null && !user.credentials().importedHash().isEmpty()) {
-      session.services().engine().requireFormat(FormatLevel.V0_3, "A caching_sha2_password hash");
-    }
     Map<ResourceLimit, Long> limits = new HashMap<>(old.limits());
     limits.putAll(options.limits());
-    return new Account.Login(
-        Objects.requireNonNullElse(user.credentials(), old.credentials()),
-        Objects.requireNonNullElse(options.requireSsl(), old.requireSsl()),
-        Objects.requireNonNullElse(options.locked(), old.locked()),
-        limits,
-        options.attribute() == null
-            ? old.attribute()
-            : merged(old.attribute(), options.attribute()));
+    Account.Login wanted =
+        new Account.Login(
+            Objects.requireNonNullElse(user.credentials(), old.credentials()),
+            Objects.requireNonNullElse(options.requireSsl(), old.requireSsl()),
+            Objects.requireNonNullElse(options.locked(), old.locked()),
+            limits,
+            options.attribute() == null
+                ? old.attribute()
+                : merged(old.attribute(), options.attribute()),
+            options.requireSsl() == null ? old.certificate() : options.certificate(),
+            expiry(old.expiry(), user, options));
+    Account.Login stored = AccountFormat.storable(wanted, session.services().engine());
+    if (wanted.expiry().expired() != stored.expiry().expired() && options != LoginOptions.ROLE) {
+      session
+          .warnings()
+          .warn(SqlError.OPTION_IGNORED, "PASSWORD EXPIRE", "it needs format level 0.6");
+    }
+    return stored;
+  }
+
+  private PasswordExpiry expiry(PasswordExpiry old, UserSpec user, LoginOptions options) {
+    Instant now = session.services().clock().wallTime();
+    PasswordExpiry expiry = user.credentials() == null ? old : old.afterChange(now);
+    return switch (options.expiry()) {
+      case null -> expiry;
+      case Expiry.Now _ -> expiry.marked();
+      case Expiry.Lifetime(Integer days) -> expiry.withLifetime(days, now);
+    };
   }
 
   private String merged(String old, String given) {
@@ -178,10 +195,6 @@ final class AccountChanges {
     if (!patch.isObject()) {
       throw SqlError.INVALID_USER_ATTRIBUTE.with();
     }
-    session
-        .services()
-        .engine()
-        .requireFormat(FormatLevel.V0_5, "An account's comment or attribute");
     if (old == null) {
       return JsonText.print(patch);
     }
@@ -224,7 +237,12 @@ final class AccountChanges {
     accounts.remove(from);
     accounts.put(
         new Account(
-            to, account.login(), account.grants(), account.roles(), account.defaultRoles()));
+            to,
+            account.login(),
+            account.grants(),
+            account.roles(),
+            account.defaultRoles(),
+            account.grantors()));
   }
 
   /** The accounts of a REVOKE, without the unknown ones if it ignores them. */

@@ -37,6 +37,9 @@ public final class AccountStatements {
             .ddl()
             .changeObjects(
                 session, List.of(), objects -> new AccountChanges(session, objects).apply(change));
+        if (change instanceof AccountCommand.AlterUser alter) {
+          followOwnPassword(alter);
+        }
         sink.ok(0, 0, "");
       }
       case SetRole set -> {
@@ -51,6 +54,17 @@ public final class AccountStatements {
       }
       case ShowGrants show -> grants(show).send(sink);
       case ShowCreateUser show -> createUser(require(show.user())).send(sink);
+    }
+  }
+
+  /** As in MySQL, only a session's own statements end or begin its restriction. */
+  private void followOwnPassword(AccountCommand.AlterUser alter) {
+    boolean marks = alter.options().expiry() instanceof AccountCommand.Expiry.Now;
+    AccountName own = session.security().loginAccount();
+    if (alter.users().stream()
+        .filter(spec -> spec.user().resolve(session.privileges().account()).equals(own))
+        .anyMatch(spec -> marks || spec.credentials() != null)) {
+      session.security().passwordExpired(marks);
     }
   }
 

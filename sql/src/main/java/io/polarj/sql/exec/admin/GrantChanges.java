@@ -123,6 +123,10 @@ final class GrantChanges {
             FormatLevel.V0_3, "a separate GRANT or REVOKE of " + grant.privilege().sqlName());
       }
     }
-    accounts.put(stored);
+    boolean hasGrantor = on.level() != Level.GLOBAL && on.level() != Level.DATABASE;
+    accounts.put(
+        hasGrantor && engine.formatLevel().atLeast(FormatLevel.V0_6)
+            ? stored.withGrantor(on, session.security().user())
+            : stored);
   }
 }

@@ -231,18 +231,13 @@ final class GrantTableWrites {
 
   private Account storable(Account account) {
     Engine storage = engine.engine();
-    if (!account.login().limits().isEmpty()) {
-      storage.requireFormat(FormatLevel.V0_3, "An account limit");
-    }
-    if (!account.login().credentials().importedHash().isEmpty()) {
-      storage.requireFormat(FormatLevel.V0_3, "A caching_sha2_password hash");
-    }
-    if (account.login().attribute() != null) {
-      storage.requireFormat(FormatLevel.V0_5, "An account's comment or attribute");
+    Account stored = account.withLogin(AccountFormat.storable(account.login(), storage));
+    if (!storage.formatLevel().atLeast(FormatLevel.V0_6)) {
+      stored = stored.withGrantors(Set.of());
     }
     return storage.formatLevel().atLeast(FormatLevel.V0_3)
-        ? account
-        : AccountCatalog.inFormerFormat(account);
+        ? stored
+        : AccountCatalog.inFormerFormat(stored);
   }
 
   /** The rows of a copy, or null if there is no such copy. */

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.admin;
 
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.metadata.variable.CompletionType;
 import io.polarj.sql.metadata.variable.Variables;
@@ -66,6 +67,10 @@ public final class SessionStatements {
               .services()
               .sessions()
               .kill(values.integer(kill.id()), kill.connection(), session.privileges());
+      case SessionCommand.BuiltInComponent _ ->
+          session
+              .warnings()
+              .warn(SqlError.OPTION_IGNORED, "COMPONENT", "query attributes are always available");
       case SessionCommand.Do effects -> effects.expressions().forEach(values::evaluate);
       case SessionCommand.LockTables lock ->
           LockStatements.lock(lock.locks(), session, engine.views());

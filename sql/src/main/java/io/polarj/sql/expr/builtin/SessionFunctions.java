@@ -91,6 +91,13 @@ public final class SessionFunctions {
           }
           return Values.unsigned(c.session().counters().lastInsertId());
         });
+    dynamic(
+        "MYSQL_QUERY_ATTRIBUTE_STRING",
+        STABLE,
+        1,
+        1,
+        text(1024),
+        (a, c) -> a[0] == null ? null : c.session().statement().attribute(Values.toText(a[0])));
     locks();
     dynamic(
         "ROW_COUNT",

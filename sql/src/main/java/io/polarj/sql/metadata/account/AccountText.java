@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the statements of SHOW GRANTS and SHOW CREATE USER. */
 public final class AccountText {
@@ -95,16 +96,46 @@ public final class AccountText {
         + "'"
         + (hash.isEmpty() ? "" : " AS " + (withHash ? literal : "'<secret>'"))
         + (account.defaultRoles().isEmpty() ? "" : " DEFAULT ROLE " + names(account.defaultRoles()))
-        + (login.requireSsl() ? " REQUIRE SSL" : " REQUIRE NONE")
+        + " REQUIRE "
+        + requirement(login)
         + limits(login)
+        + expiry(login.expiry())
         + (login.locked() ? " ACCOUNT LOCK" : " ACCOUNT UNLOCK")
         + attribute(login.attribute());
   }
 
+  private static String requirement(Account.Login login) {
+    CertificateRequirement certificate = login.certificate();
+    if (certificate == null) {
+      return login.requireSsl() ? "SSL" : "NONE";
+    }
+    StringJoiner text = new StringJoiner(" ").setEmptyValue("X509");
+    Stream.of(
+            Map.entry("SUBJECT ", certificate.subject()),
+            Map.entry("ISSUER ", certificate.issuer()),
+            Map.entry("CIPHER ", certificate.cipher()))
+        .filter(part -> !part.getValue().isEmpty())
+        .forEach(part -> text.add(part.getKey() + quoted(part.getValue())));
+    return text.toString();
+  }
+
+  private static String expiry(PasswordExpiry expiry) {
+    if (expiry.expired()) {
+      return " PASSWORD EXPIRE";
+    }
+    return switch (expiry.lifetimeDays()) {
+      case null -> "";
+      case 0 -> " PASSWORD EXPIRE NEVER";
+      case Integer days -> " PASSWORD EXPIRE INTERVAL " + days + " DAY";
+    };
+  }
+
   private static String attribute(String json) {
-    return json == null
-        ? ""
-        : " ATTRIBUTE '" + json.replace("\\", "\\\\").replace("'", "\\'") + "'";
+    return json == null ? "" : " ATTRIBUTE " + quoted(json);
+  }
+
+  private static String quoted(String text) {
+    return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
   }
 
   private static String limits(Account.Login login) {

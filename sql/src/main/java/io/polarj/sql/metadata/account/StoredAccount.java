@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * follow from the other privileges. An account keeps that form whenever it fits.
  *
  * @param version null in the form of release 0.2; 2 if {@code grants} lists every privilege
+ * @param grantors null or empty in the form of release 0.5
  */
 record StoredAccount(
     AccountName name,
@@ -19,7 +20,8 @@ record StoredAccount(
     Set<Grant> grants,
     Set<Account.RoleGrant> roles,
     Set<AccountName> defaultRoles,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer version) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer version,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<Account.Grantor> grantors) {
   private static final int EXPLICIT = 2;
   private static final Set<Privilege> FORMER_DYNAMIC =
       EnumSet.of(
@@ -54,7 +56,8 @@ record StoredAccount(
         listed.grants(),
         listed.roles(),
         listed.defaultRoles(),
-        explicit ? EXPLICIT : null);
+        explicit ? EXPLICIT : null,
+        listed.grantors());
   }
 
   /** The nearest account that the form of release 0.2 can express. */
@@ -71,7 +74,9 @@ record StoredAccount(
   }
 
   Account toAccount() {
-    Account listed = new Account(name, login, grants, roles, defaultRoles);
+    Account listed =
+        new Account(
+            name, login, grants, roles, defaultRoles, grantors == null ? Set.of() : grantors);
     return version == null ? withImpliedGrants(listed) : listed;
   }
 }

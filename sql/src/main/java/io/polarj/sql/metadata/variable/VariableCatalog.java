@@ -25,6 +25,7 @@ public final class VariableCatalog {
               BinlogVariables.ALL,
               CharsetVariables.ALL,
               QueryVariables.ALL,
+              LoginVariables.ALL,
               MemoryVariables.ALL,
               ReplicationVariables.ALL,
               RetentionVariables.ALL,

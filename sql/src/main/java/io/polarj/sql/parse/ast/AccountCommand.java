@@ -1,6 +1,7 @@
 package io.polarj.sql.parse.ast;
 
 import io.polarj.sql.metadata.account.AccountName;
+import io.polarj.sql.metadata.account.CertificateRequirement;
 import io.polarj.sql.metadata.account.Credentials;
 import io.polarj.sql.metadata.account.Grant;
 import io.polarj.sql.metadata.account.Privilege;
@@ -93,14 +94,27 @@ public sealed interface AccountCommand extends Statement.Command {
    * Null, like a limit that is not listed, means unchanged.
    *
    * @param attribute the JSON object of ATTRIBUTE or COMMENT, which is merged into the present one
+   * @param certificate replaces the present one, also by null, unless {@code requireSsl} is null
    */
   record LoginOptions(
-      Boolean requireSsl, Boolean locked, Map<ResourceLimit, Long> limits, String attribute) {
-    public static final LoginOptions NONE = new LoginOptions(null, null);
+      Boolean requireSsl,
+      Boolean locked,
+      Map<ResourceLimit, Long> limits,
+      String attribute,
+      CertificateRequirement certificate,
+      Expiry expiry) {
+    public static final LoginOptions NONE =
+        new LoginOptions(null, null, Map.of(), null, null, null);
+    public static final LoginOptions ROLE =
+        new LoginOptions(false, true, Map.of(), null, null, new Expiry.Now());
+  }
 
-    public LoginOptions(Boolean requireSsl, Boolean locked) {
-      this(requireSsl, locked, Map.of(), null);
-    }
+  /** PASSWORD EXPIRE. */
+  sealed interface Expiry {
+    record Now() implements Expiry {}
+
+    /** {@code days} is null for DEFAULT, and zero for NEVER. */
+    record Lifetime(Integer days) implements Expiry {}
   }
 
   record Renaming(AccountReference from, AccountName to) {}

@@ -38,6 +38,9 @@ public sealed interface SessionCommand extends Statement.Command {
 
   record Do(List<Expression> expressions) implements SessionCommand {}
 
+  /** INSTALL or UNINSTALL COMPONENT, for one whose functions PolarJ always has. */
+  record BuiltInComponent(boolean install) implements SessionCommand {}
+
   record LockTables(List<TableLock> locks) implements SessionCommand {}
 
   record UnlockTables() implements SessionCommand {}

@@ -64,8 +64,7 @@ public enum SqlOption {
   INDEX_HINT_SCOPE("an index hint applies to the whole table access"),
   CHECK_MODE("MEDIUM|EXTENDED", "every check reads all indexes"),
   SHOW_EXTENDED("hidden objects are not listed"),
-  REPLICA_THREAD("the receiver and the applier start and stop together"),
-  PASSWORD_EXPIRE("passwords do not expire");
+  REPLICA_THREAD("the receiver and the applier start and stop together");
 
   private static final String NO_VALUE = "(?!)";
 

@@ -24,13 +24,15 @@ public final class ProxiedTls {
     }
     StateWriter out = new StateWriter();
     tls.write(out);
+    tls.writeCertificate(out);
     return List.of(new StateChange(KEY, out.toBytes()));
   }
 
   public static ClientTls of(LinkFrame.Command command) {
     return command.changes().stream()
         .filter(change -> change.key().equals(KEY))
-        .map(change -> ClientTls.read(new StateReader(change.value())))
+        .map(change -> new StateReader(change.value()))
+        .map(in -> ClientTls.read(in).withCertificateFrom(in))
         .findAny()
         .orElse(ClientTls.NONE);
   }

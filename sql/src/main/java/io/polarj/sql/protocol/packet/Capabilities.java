@@ -19,8 +19,12 @@ public final class Capabilities {
   public static final int PLUGIN_AUTH = 1 << 19;
   public static final int CONNECT_ATTRS = 1 << 20;
   public static final int PLUGIN_AUTH_LENENC = 1 << 21;
+  public static final int CAN_HANDLE_EXPIRED_PASSWORDS = 1 << 22;
   public static final int SESSION_TRACK = 1 << 23;
   public static final int DEPRECATE_EOF = 1 << 24;
+
+  /** Offered only from format level 0.6, because it changes the layout of commands. */
+  public static final int QUERY_ATTRIBUTES = 1 << 27;
 
   public static final int OFFERED =
       LONG_PASSWORD
@@ -39,6 +43,7 @@ public final class Capabilities {
           | PLUGIN_AUTH
           | CONNECT_ATTRS
           | PLUGIN_AUTH_LENENC
+          | CAN_HANDLE_EXPIRED_PASSWORDS
           | SESSION_TRACK
           | DEPRECATE_EOF;
 

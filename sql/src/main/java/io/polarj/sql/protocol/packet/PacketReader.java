@@ -15,6 +15,11 @@ public final class PacketReader {
     this.payload = payload;
   }
 
+  /** Reads the remaining bytes without consuming them here. */
+  public PacketReader duplicate() {
+    return new PacketReader(payload.duplicate());
+  }
+
   public int remaining() {
     return payload.readableBytes();
   }
@@ -73,11 +78,16 @@ public final class PacketReader {
   }
 
   public byte[] readLengthEncodedBytes() {
+    return readBytes(readLength());
+  }
+
+  /** The length of the string that follows. */
+  public int readLength() {
     long length = readLengthEncoded();
     if (length < 0 || length > remaining()) {
       throw malformed("length " + length + " of " + remaining() + " bytes");
     }
-    return readBytes((int) length);
+    return (int) length;
   }
 
   public String readLengthEncodedString() {

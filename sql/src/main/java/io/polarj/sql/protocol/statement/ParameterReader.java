@@ -24,31 +24,73 @@ final class ParameterReader {
 
   private ParameterReader() {}
 
+  /** The values of the placeholders, and the query attributes or null. */
+  record Parameters(Object[] values, QueryAttributes attributes) {}
+
   /**
    * Reads the null bitmap, the types if the client sent new ones, and the values. Long data
    * replaces the value of its parameter.
+   *
+   * @param named whether the values have a count and names. Those that follow the placeholders' are
+   *     query attributes.
    */
-  static Object[] read(PacketReader in, PreparedHandle handle, ConnectionCharsets charsets) {
-    int count = handle.parameterCount();
-    Object[] values = new Object[count];
+  static Parameters read(
+      PacketReader in, PreparedHandle handle, ConnectionCharsets charsets, boolean named) {
+    int placeholders = handle.parameterCount();
+    int count = named ? QueryAttributes.readCount(in) : placeholders;
+    if (count < placeholders) {
+      throw PacketReader.malformed(count + " values for " + placeholders + " parameters");
+    }
     if (count == 0) {
-      return values;
+      return new Parameters(new Object[0], null);
     }
     byte[] nulls = in.readBytes((count + 7) / 8);
     if (in.readByte() == 1) {
-      int[] types = new int[count];
-      for (int i = 0; i < count; i++) {
-        types[i] = in.readByte() | (in.readByte() << 8);
+      readTypes(in, handle, named);
+    } else if (count > placeholders) {
+      throw PacketReader.malformed("query attributes without types");
+    }
+    if (count == placeholders) {
+      return new Parameters(readValues(in, handle, nulls, charsets), null);
+    }
+    PacketReader definitions = in.duplicate();
+    QueryAttributes.skipDefinitions(in, count - placeholders);
+    Object[] values = readValues(in, handle, nulls, charsets);
+    QueryAttributes.skipValues(nulls, placeholders, count, definitions.duplicate(), in.duplicate());
+    return new Parameters(
+        values,
+        new QueryAttributes(
+            nulls, placeholders, count, definitions, in, TextCodec.of(charsets.client())));
+  }
+
+  private static void readTypes(PacketReader in, PreparedHandle handle, boolean named) {
+    int[] types = new int[handle.parameterCount()];
+    for (int i = 0; i < types.length; i++) {
+      types[i] = in.readShort();
+      if (named) {
+        in.skip(in.readLength());
       }
+    }
+    if (types.length > 0) {
       handle.parameterTypes(types);
     }
-    for (int i = 0; i < count; i++) {
+  }
+
+  static boolean isNull(byte[] bitmap, int index) {
+    return (bitmap[index / 8] & (1 << (index % 8))) != 0;
+  }
+
+  private static Object[] readValues(
+      PacketReader in, PreparedHandle handle, byte[] nulls, ConnectionCharsets charsets) {
+    Object[] values = new Object[handle.parameterCount()];
+    for (int i = 0; i < values.length; i++) {
       byte[] longData = handle.takeLongData(i);
       if (longData != null) {
         values[i] = isBinary(type(handle, i) & 0xff) ? longData : text(longData, charsets);
-      } else if ((nulls[i / 8] & (1 << (i % 8))) == 0) {
+      } else if (!isNull(nulls, i)) {
         int type = type(handle, i);
-        values[i] = readValue(in, charsets, type & 0xff, (type >> 8 & UNSIGNED) != 0);
+        Object number = readNumber(in, type);
+        values[i] = number != null ? number : readOther(in, charsets, type & 0xff);
       }
     }
     return values;
@@ -62,10 +104,10 @@ final class ParameterReader {
     return handle.parameterTypes()[parameter];
   }
 
-  private static Object readValue(
-      PacketReader in, ConnectionCharsets charsets, int type, boolean unsigned) {
-    return switch (type) {
-      case FieldType.NULL -> null;
+  /** Returns null, and reads nothing, unless the type is a number of fixed size. */
+  static Object readNumber(PacketReader in, int typeAndFlags) {
+    boolean unsigned = (typeAndFlags >> 8 & UNSIGNED) != 0;
+    return switch (typeAndFlags & 0xff) {
       case FieldType.TINY -> unsigned ? (long) in.readByte() : (long) (byte) in.readByte();
       case FieldType.SHORT, FieldType.YEAR ->
           unsigned ? (long) in.readShort() : (long) (short) in.readShort();
@@ -74,6 +116,13 @@ final class ParameterReader {
       case FieldType.LONGLONG -> longlong(in.readLong(), unsigned);
       case FieldType.FLOAT -> finite(Float.intBitsToFloat(in.readInt()));
       case FieldType.DOUBLE -> finite(Double.longBitsToDouble(in.readLong()));
+      default -> null;
+    };
+  }
+
+  private static Object readOther(PacketReader in, ConnectionCharsets charsets, int type) {
+    return switch (type) {
+      case FieldType.NULL -> null;
       case FieldType.DATE, FieldType.DATETIME, FieldType.TIMESTAMP -> readDateTime(in, type);
       case FieldType.TIME -> readTime(in);
       case FieldType.DECIMAL, FieldType.NEWDECIMAL -> decimal(in.readLengthEncodedString());

@@ -29,15 +29,19 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class PreparedStatements implements PreparedSource {
 
   private static final int CURSOR_READ_ONLY = 1;
+  private static final int PARAMETER_COUNT_AVAILABLE = 8;
 
   private final ReplyWriter reply;
   private final Session session;
   private final StatementExecutor executor;
   private final MeasuredStatements measured;
   private final Map<Integer, PreparedHandle> handles = new ConcurrentHashMap<>();
+  private final boolean queryAttributes;
   private int lastId;
 
-  public PreparedStatements(ReplyWriter reply, Session session, StatementExecutor executor) {
+  public PreparedStatements(
+      ReplyWriter reply, Session session, StatementExecutor executor, boolean queryAttributes) {
+    this.queryAttributes = queryAttributes;
     this.reply = reply;
     this.session = session;
     this.executor = executor;
@@ -59,6 +63,7 @@ public final class PreparedStatements implements PreparedSource {
 
   public void prepare(String sql) {
     DeferredPlan.requireRoom(session);
+    session.statistics().increment(StatusCounter.COM_STMT_PREPARE);
     StatementSplitter statements = new StatementSplitter(sql);
     String first =
         statements.hasNext() ? statements.next(session.variables().parserOptions().lexer()) : sql;
@@ -109,7 +114,13 @@ public final class PreparedStatements implements PreparedSource {
       discard.requireNone();
       flags = in.readByte();
       in.skip(4); // iteration count, always 1
-      parameters = ParameterReader.read(in, handle, session.variables().parserOptions().charsets());
+      boolean named =
+          queryAttributes
+              && (handle.parameterCount() > 0 || (flags & PARAMETER_COUNT_AVAILABLE) != 0);
+      ParameterReader.Parameters sent =
+          ParameterReader.read(in, handle, session.variables().parserOptions().charsets(), named);
+      parameters = sent.values();
+      session.statement().attributes(sent.attributes());
     } finally {
       handle.detachData(); // long data must not carry over into the next execution
       if (!Arrays.equals(types, handle.parameterTypes())) {

@@ -7,6 +7,7 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.GlobalVariables;
+import io.polarj.sql.metadata.variable.LoginVariables;
 import io.polarj.sql.metadata.variable.PersistedVariables;
 import io.polarj.sql.metadata.variable.RetentionVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -68,6 +69,9 @@ public final class GlobalAssignments {
   private <T> void requireFormat(SystemVariable<T> variable, T value) {
     if (RetentionVariables.ALL.contains(variable) && !variable.initial().equals(value)) {
       session.services().engine().requireFormat(FormatLevel.V0_4, variable.name());
+    }
+    if (LoginVariables.ALL.contains(variable) && !variable.initial().equals(value)) {
+      session.services().engine().requireFormat(FormatLevel.V0_6, variable.name());
     }
   }
 
