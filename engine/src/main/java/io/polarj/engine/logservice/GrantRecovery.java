@@ -1,34 +1,27 @@
 package io.polarj.engine.logservice;
 
+import io.polarj.logstore.control.LostGrant;
 import io.polarj.logstore.protocol.Grant;
-import io.polarj.logstore.protocol.Layout;
 import io.polarj.logstore.protocol.Links;
 import io.polarj.logstore.protocol.LogMessage.Fetch;
 import io.polarj.logstore.protocol.LogMessage.Fetched;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.logstore.protocol.Ticker;
-import io.polarj.logstore.protocol.View;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Network;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 
-/**
- * Rebuilds the grant from the log nodes' views, after the control plane has lost its store. It
- * hears every running node, and needs a write quorum of the newest view, so that it cannot miss a
- * later set of members that has committed anything.
- */
+/** Asks all running log nodes for their views, and stores the {@link LostGrant}. */
 final class GrantRecovery {
-  /** The lost store may have granted epochs that no node has seen. */
-  private static final long SKIPPED_EPOCHS = 10_000;
+  /** A running node has reported to the control plane by then. */
+  private static final Duration REPORT_TIME = Duration.ofSeconds(10);
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -38,11 +31,14 @@ final class GrantRecovery {
   static Grant run(
       EventLoop loop, Network network, LogDirectory directory, LogServiceSettings settings)
       throws IOException {
-    long deadline = System.nanoTime() + settings.quorumTimeout().toNanos();
-    while (System.nanoTime() - deadline < 0) {
+    long startNanos = System.nanoTime();
+    long reportNanos = Math.min(REPORT_TIME.toNanos(), settings.loss().toNanos());
+    while (System.nanoTime() - startNanos < settings.quorumTimeout().toNanos()) {
       // Nodes report to a restarted control plane one after another.
       LockSupport.parkNanos(1_000_000_000L);
-      Optional<Grant> rebuilt = rebuild(ask(loop, network, directory.memberLogNodes(), settings));
+      boolean allHeard = System.nanoTime() - startNanos >= reportNanos;
+      Optional<Grant> rebuilt =
+          LostGrant.rebuild(ask(loop, network, directory.memberLogNodes(), settings), allHeard);
       if (rebuilt.isPresent()) {
         directory.replace(Optional.empty(), rebuilt.get());
         return directory.grant().orElseThrow(LogStorage::unknownLog);
@@ -85,39 +81,5 @@ final class GrantRecovery {
         links.close();
       });
     }
-  }
-
-  private static Optional<Grant> rebuild(Map<Long, Fetched> answers) {
-    Predicate<Member> answered = node -> answers.containsKey(node.id());
-    long epoch =
-        SKIPPED_EPOCHS
-            + answers.values().stream()
-                .mapToLong(answer -> answer.status().promisedEpoch())
-                .max()
-                .orElse(0);
-    return answers.values().stream()
-        .flatMap(answer -> answer.view().stream())
-        .map(View::grant)
-        .max(Comparator.comparingLong(Grant::epoch))
-        .filter(newest ->
-            newest.layout().logNodes().stream().filter(answered).count() >= Layout.WRITE_QUORUM)
-        .map(newest ->
-            new Grant(
-                epoch,
-                epoch,
-                newest.firstLsn(),
-                newest.layout(),
-                isEstablished(newest, answers) ? List.of() : newest.formerNodes()));
-  }
-
-  /**
-   * A view keeps its former nodes, which may be long gone, even after the grant has dropped them.
-   */
-  private static boolean isEstablished(Grant grant, Map<Long, Fetched> answers) {
-    return grant.layout().logNodes().stream()
-            .map(node -> answers.get(node.id()))
-            .filter(answer -> answer != null && answer.status().logEpoch() == grant.epoch())
-            .count()
-        >= Layout.WRITE_QUORUM;
   }
 }

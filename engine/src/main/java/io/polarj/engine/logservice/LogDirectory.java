@@ -1,21 +1,15 @@
 package io.polarj.engine.logservice;
 
+import io.polarj.logstore.control.Relocation;
+import io.polarj.logstore.control.Spares;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Member;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The control plane's record of one log. Calls block, within a time limit. Thread-safe. */
 public interface LogDirectory {
-  /** The running log nodes and page servers that hold no data. */
-  record Spares(List<Member> logNodes, List<Member> pageServers) {
-    List<Member> all() {
-      return Stream.concat(logNodes.stream(), pageServers.stream()).toList();
-    }
-  }
-
   /** The newest grant, or nothing if the log has not been created. */
   Optional<Grant> grant() throws IOException;
 
@@ -25,11 +19,13 @@ public interface LogDirectory {
    */
   boolean replace(Optional<Grant> expected, Grant next) throws IOException;
 
-  /** Omits those on hosts that are being drained. */
-  Spares spares() throws IOException;
+  /** The spares, the working members and the hosts that are being drained. */
+  Relocation relocation() throws IOException;
 
-  /** Empty unless a host is being drained. */
-  Optional<Evacuation> evacuation() throws IOException;
+  /** Omits those on hosts that are being drained. */
+  default Spares spares() throws IOException {
+    return relocation().spares();
+  }
 
   /** The running log nodes that a grant has named. */
   List<Member> memberLogNodes() throws IOException;

@@ -2,38 +2,33 @@ package io.polarj.engine.logservice;
 
 import io.polarj.logstore.control.Directory;
 import io.polarj.logstore.control.LogSupervisor;
+import io.polarj.logstore.control.Relocation;
+import io.polarj.logstore.control.Replacements;
 import io.polarj.logstore.protocol.Grant;
-import io.polarj.logstore.protocol.Layout;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.logstore.protocol.Ticker;
 import io.polarj.logstore.writer.QuorumWriter;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Keeps the members of a log complete for one writer. It runs the {@link LogSupervisor} and any
- * {@link Evacuation}, stores their decisions in the directory, and passes each new grant to the
+ * {@link Relocation}, stores their decisions in the directory, and passes each new grant to the
  * writer. Confined to the loop.
  */
 final class LogMembership implements Directory, AutoCloseable {
   private static final int GRANT_ATTEMPTS = 10;
-  private static final long EVACUATION_STEP_NANOS = 1_000_000_000L;
+  private static final long SURVEY_INTERVAL_NANOS = 1_000_000_000L;
 
   private final LogConnection connection;
   private final QuorumWriter writer;
   private final long writerEpoch;
   private final LogSupervisor supervisor;
-  private final Ticker evacuationSteps;
-  private final Map<Member, Member> spareByLost = new HashMap<>();
-  private LogDirectory.Spares spares = new LogDirectory.Spares(List.of(), List.of());
+  private final Ticker surveys;
+  private final Replacements replacements = new Replacements();
   private Runnable unfollow = () -> {};
   private boolean updating;
-  private boolean listing;
-  private boolean evacuating;
+  private boolean surveying;
   private boolean closed;
 
   LogMembership(LogConnection connection, QuorumWriter writer, long writerEpoch) {
@@ -43,7 +38,7 @@ final class LogMembership implements Directory, AutoCloseable {
     this.supervisor =
         new LogSupervisor(
             connection.loop, connection.network, connection.settings.loss().toNanos(), this);
-    this.evacuationSteps = new Ticker(connection.loop, EVACUATION_STEP_NANOS, this::evacuate);
+    this.surveys = new Ticker(connection.loop, SURVEY_INTERVAL_NANOS, this::survey);
   }
 
   /** Blocks. The previous writer may be changing the members meanwhile. */
@@ -62,25 +57,25 @@ final class LogMembership implements Directory, AutoCloseable {
     unfollow = connection.follow(writer::advance);
     writer.advance(connection.grant());
     supervisor.start();
-    evacuationSteps.start();
+    surveys.start();
   }
 
-  private void evacuate() {
-    if (evacuating) {
+  /** Refreshes the list of spares, and takes the next step of a relocation. */
+  private void survey() {
+    if (surveying) {
       return;
     }
-    evacuating = true;
+    surveying = true;
     Grant before = grant();
     connection.submit(() -> {
       try {
-        connection
-            .directory
-            .evacuation()
-            .flatMap(evacuation -> evacuation.next(before))
-            .ifPresent(
-                next -> connection.loop.execute(() -> update(before, before.withLayout(next))));
+        Relocation found = connection.directory.relocation();
+        connection.loop.execute(() -> {
+          replacements.offer(found.spares());
+          found.next(before).ifPresent(next -> update(before, before.withLayout(next)));
+        });
       } finally {
-        connection.loop.execute(() -> evacuating = false);
+        connection.loop.execute(() -> surveying = false);
       }
     });
   }
@@ -110,50 +105,16 @@ final class LogMembership implements Directory, AutoCloseable {
     });
   }
 
-  /**
-   * Answers from the latest list of spares, and requests a new one for the supervisor's next tick.
-   */
   @Override
   public Optional<Member> spareFor(Member lost) {
-    listSpares();
-    Layout layout = grant().layout();
-    boolean isLogNode = layout.hasLogNode(lost.id());
-    List<Member> members = isLogNode ? grant().allNodes() : layout.pageServers();
-    List<Member> running = isLogNode ? spares.logNodes() : spares.pageServers();
-    spareByLost.values().removeIf(members::contains);
-    List<Member> taken =
-        Stream.concat(
-                members.stream().filter(member -> !member.equals(lost)),
-                spareByLost.values().stream())
-            .toList();
-    List<Member> others = running.stream().filter(spare -> !members.contains(spare)).toList();
-    return Optional.ofNullable(
-        spareByLost.computeIfAbsent(
-            lost, _ -> Placement.choose(others, lost.zone(), taken).orElse(null)));
-  }
-
-  private void listSpares() {
-    if (!listing) {
-      listing = true;
-      connection.submit(() -> {
-        try {
-          LogDirectory.Spares found = connection.directory.spares();
-          connection.loop.execute(() -> {
-            spares = found;
-            spareByLost.clear(); // An unused choice must not keep a spare from another member.
-          });
-        } finally {
-          connection.loop.execute(() -> listing = false);
-        }
-      });
-    }
+    return replacements.spareFor(lost, grant());
   }
 
   @Override
   public void close() {
     closed = true;
     unfollow.run();
-    evacuationSteps.close();
+    surveys.close();
     supervisor.close();
   }
 }

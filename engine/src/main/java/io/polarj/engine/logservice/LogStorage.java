@@ -12,6 +12,7 @@ import io.polarj.engine.replay.CopyTarget;
 import io.polarj.engine.replay.LogModeMarker;
 import io.polarj.engine.replay.Replayer;
 import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.logstore.control.Placement;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.pfs.file.FileSystem;
@@ -59,7 +60,7 @@ public final class LogStorage implements DatabaseStorage, AutoCloseable {
 
   static IOException unknownLog() {
     return new IOException(
-        "PolarCtrl has no record of the log; a starting primary rebuilds it once four log nodes run");
+        "PolarCtrl has no record of the log; a starting primary rebuilds it once three log nodes run");
   }
 
   LogConnection connection() throws IOException {

@@ -4,6 +4,7 @@ import io.polarj.engine.redo.OutOfSpaceState;
 import io.polarj.engine.redo.OutOfSpaceState.WriteKind;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.logstore.LogSettings;
+import io.polarj.logstore.control.Placement;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Links;
 import io.polarj.logstore.protocol.Ticker;

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.fault.FaultyFileSystem;
-import io.polarj.engine.logservice.Evacuation;
 import io.polarj.engine.logservice.FilePageStore;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogServiceSettings;
 import io.polarj.engine.logservice.LogStorage;
 import io.polarj.engine.logservice.RedoPageFormat;
+import io.polarj.logstore.control.Relocation;
+import io.polarj.logstore.control.Spares;
 import io.polarj.logstore.node.LogNode;
 import io.polarj.logstore.page.PageServer;
 import io.polarj.logstore.page.PageSettings;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -298,18 +300,14 @@ public final class LogCluster implements TestStorage, LogDirectory {
   }
 
   @Override
-  public Spares spares() {
-    return new Spares(spares(logNodes()), spares(pageServers()));
+  public Relocation relocation() {
+    return new Relocation(
+        Set.of(), new Spares(spares(logNodes()), spares(pageServers())), List.of());
   }
 
   @Override
   public List<Member> memberLogNodes() {
     return logNodes().stream().filter(host -> host.network != null).map(Host::member).toList();
-  }
-
-  @Override
-  public Optional<Evacuation> evacuation() {
-    return Optional.empty();
   }
 
   /** As after the loss of the control plane's store. */

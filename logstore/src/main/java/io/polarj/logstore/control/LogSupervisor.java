@@ -90,7 +90,8 @@ public final class LogSupervisor implements AutoCloseable {
         .pageServers()
         .forEach(server -> links.send(server, new InquireServer(server.id())));
     if (!grant.formerNodes().isEmpty() && isEstablished()) {
-      directory.update(grant, grant.established());
+      // The new epoch takes the change to the nodes' views, from which a lost grant is rebuilt.
+      directory.update(grant, grant.established().renew());
       return;
     }
     Layout next = grant.layout();

@@ -2,6 +2,7 @@ package io.polarj.logstore.protocol;
 
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,6 +72,14 @@ public record Layout(
 
   public boolean hasLogNode(long id) {
     return logNodes.stream().anyMatch(node -> node.id() == id);
+  }
+
+  /** The log nodes whose host has another one, so that its loss would take both. */
+  public List<Member> logNodesSharingAHost() {
+    List<String> hosts = logNodes.stream().map(node -> node.address().host()).toList();
+    return logNodes.stream()
+        .filter(node -> Collections.frequency(hosts, node.address().host()) > 1)
+        .toList();
   }
 
   /** The readers that must have stored redo before the log nodes release it. */

@@ -1,8 +1,9 @@
 package io.polarj.server.role;
 
-import io.polarj.engine.logservice.Evacuation;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogServiceSettings;
+import io.polarj.logstore.control.Relocation;
+import io.polarj.logstore.control.Spares;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Member;
 import io.polarj.platform.net.MalformedMessageException;
@@ -39,7 +40,11 @@ public record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) impleme
 
   @Override
   public Optional<Grant> grant() throws IOException {
-    String text = new BlockingPolarCtrl(client).logGrant(ClusterIdentity.VOLUME).grant();
+    return decode(new BlockingPolarCtrl(client).logGrant(ClusterIdentity.VOLUME).grant());
+  }
+
+  /** Reads a grant in the form that PolarCtrl stores. */
+  public static Optional<Grant> decode(String text) throws IOException {
     try {
       return text.isEmpty()
           ? Optional.empty()
@@ -60,30 +65,20 @@ public record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) impleme
         .replaced();
   }
 
-  private static String encode(Grant grant) {
+  public static String encode(Grant grant) {
     MessageWriter out = new MessageWriter();
     grant.writeTo(out);
     return Base64.getEncoder().encodeToString(Arrays.copyOf(out.array(), out.length()));
   }
 
   @Override
-  public Spares spares() throws IOException {
-    return survey(drainingNodes()).spares();
-  }
-
-  @Override
-  public Optional<Evacuation> evacuation() throws IOException {
-    List<Integer> draining = drainingNodes();
-    return draining.isEmpty() ? Optional.empty() : Optional.of(survey(draining));
-  }
-
-  private List<Integer> drainingNodes() throws IOException {
-    return new BlockingPolarCtrl(client).logGrant(ClusterIdentity.VOLUME).drainingNodes();
+  public Relocation relocation() throws IOException {
+    BlockingPolarCtrl ctrl = new BlockingPolarCtrl(client);
+    return relocation(ctrl.status(), ctrl.logGrant(ClusterIdentity.VOLUME).drainingNodes());
   }
 
   /** A host is being drained if all its ChunkServers are decommissioned. */
-  private Evacuation survey(List<Integer> drainingNodes) throws IOException {
-    StatusReply status = new BlockingPolarCtrl(client).status();
+  public static Relocation relocation(StatusReply status, List<Integer> drainingNodes) {
     Set<String> hosts = new HashSet<>();
     status.nodes().forEach(node -> hosts.add(node.address().host()));
     status.nodes().stream()
@@ -92,7 +87,7 @@ public record CtrlLogDirectory(PolarCtrlClient client, long volumeEpoch) impleme
     List<ServiceStatus> all = status.services();
     List<ServiceStatus> staying =
         all.stream().filter(other -> !hosts.contains(other.service().address().host())).toList();
-    return new Evacuation(
+    return new Relocation(
         hosts,
         new Spares(
             members(staying, ServiceKind.LOG_NODE, ServiceInfo.SPARE),

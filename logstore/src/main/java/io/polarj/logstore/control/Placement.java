@@ -1,4 +1,4 @@
-package io.polarj.engine.logservice;
+package io.polarj.logstore.control;
 
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.logstore.protocol.Member;
@@ -8,21 +8,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /** Chooses the members of a log from the spares. */
-final class Placement {
+@NullMarked
+public final class Placement {
   private static final int ZONES = 3;
   private static final int NODES_PER_ZONE = Layout.COPIES / ZONES;
 
   /**
    * The holder under which the primary keeps redo for recovery, replicas, standbys and the archive.
    */
-  static final long PRIMARY_HOLDER_ID = 1;
+  public static final long PRIMARY_HOLDER_ID = 1;
 
   private Placement() {}
 
   /** Two log nodes and a page server in each of three zones, if there are enough spares. */
-  static Optional<Layout> first(LogDirectory.Spares spares) {
+  public static Optional<Layout> first(Spares spares) {
     List<Member> nodes = new ArrayList<>();
     List<Member> servers = new ArrayList<>();
     for (String zone :

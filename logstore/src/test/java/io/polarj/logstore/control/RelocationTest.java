@@ -1,4 +1,4 @@
-package io.polarj.engine.logservice;
+package io.polarj.logstore.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /** Each host is named after its zone. Host {@code a1} is drained, and {@code a2} has spares. */
-class EvacuationTest {
+@NullMarked
+class RelocationTest {
   private final List<Member> nodes =
       List.of(
           member(1, "a1"),
@@ -35,8 +37,8 @@ class EvacuationTest {
   }
 
   private boolean step() {
-    var spares = new LogDirectory.Spares(List.of(member(12, "b"), spareNode), List.of(spareServer));
-    Optional<Layout> next = new Evacuation(Set.of("a1"), spares, serving).next(grant);
+    var spares = new Spares(List.of(member(12, "b"), spareNode), List.of(spareServer));
+    Optional<Layout> next = new Relocation(Set.of("a1"), spares, serving).next(grant);
     next.ifPresent(layout -> grant = grant.withLayout(layout));
     return next.isPresent();
   }
@@ -54,6 +56,21 @@ class EvacuationTest {
     assertThat(step()).isTrue();
     assertThat(step()).isFalse();
     assertThat(grant.layout().pageServers()).hasSize(3).doesNotContain(servers.getFirst());
+  }
+
+  private Optional<Layout> withSpare(Member spare) {
+    return new Relocation(Set.of(), new Spares(List.of(spare), List.of()), serving).next(grant);
+  }
+
+  @Test
+  void logNodesOfOneHostSpreadToAnotherHostOfTheirZone() {
+    assertThat(withSpare(member(12, "b"))).as("a spare on the same host").isEmpty();
+    assertThat(withSpare(spareNode)).as("a spare in another zone").isEmpty();
+    assertThat(withSpare(member(12, "b2")).orElseThrow().logNodesSharingAHost())
+        .isEqualTo(nodes.subList(4, 6));
+
+    serving.remove(nodes.getFirst());
+    assertThat(withSpare(member(12, "b2"))).as("while a log node is down").isEmpty();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.polarj.engine.logservice;
+package io.polarj.logstore.control;
 
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
@@ -7,19 +7,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * Moves a log's members off the hosts that are being drained, one step at a time. A log node is
- * replaced only while four others serve. A page server leaves only after its replacement has all
- * pages.
+ * Moves a log's working members, one step at a time: off the hosts that are being drained, and then
+ * apart, if two log nodes share a host. A log node is replaced only while four others serve. A page
+ * server leaves only after its replacement has all pages.
  *
- * @param hosts the addresses of those hosts
+ * @param drainedHosts the addresses of the hosts that are being drained
  * @param spares the spares on all other hosts
  * @param serving the members that work
  */
-public record Evacuation(Set<String> hosts, LogDirectory.Spares spares, List<Member> serving) {
+@NullMarked
+public record Relocation(Set<String> drainedHosts, Spares spares, List<Member> serving) {
   /** The layout after the next step, if one is needed and possible now. */
-  Optional<Layout> next(Grant grant) {
+  public Optional<Layout> next(Grant grant) {
     if (!grant.formerNodes().isEmpty()) {
       return Optional.empty();
     }
@@ -30,11 +32,23 @@ public record Evacuation(Set<String> hosts, LogDirectory.Spares spares, List<Mem
                 .filter(this::leaves)
                 .map(server -> movePageServer(layout, server)))
         .flatMap(Optional::stream)
+        .findFirst()
+        .or(() -> spread(layout));
+  }
+
+  /** Waits for all six nodes, because the new one may turn out to be unreachable. */
+  private Optional<Layout> spread(Layout layout) {
+    if (!serving.containsAll(layout.logNodes())) {
+      return Optional.empty();
+    }
+    return layout.logNodesSharingAHost().stream()
+        .flatMap(node -> moveLogNode(layout, node).stream())
+        .filter(next -> next.logNodesSharingAHost().size() < layout.logNodesSharingAHost().size())
         .findFirst();
   }
 
   private boolean leaves(Member member) {
-    return hosts.contains(member.address().host());
+    return drainedHosts.contains(member.address().host());
   }
 
   private Optional<Layout> moveLogNode(Layout layout, Member node) {
