@@ -97,6 +97,7 @@ class ConsoleTest {
             "/v1/backups",
             "/v1/history",
             "/v1/sessions",
+            "/v1/health",
             "/v1/cluster")) {
       assertThat(send("GET", path, "wrong", "").statusCode()).as(path).isEqualTo(401);
       assertThat(send("GET", path, TOKEN, "").statusCode()).as(path).isEqualTo(200);

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ final class CtlToolsTest {
       assertThat(cluster.endpoints()).isNotEmpty();
       cloneIsDetachedAndItsParentDeleted();
       volumeIsCreatedAndGrown();
-      acceptLossLeavesAHealthyChunkIntact();
+      recoveryCommandsFailIfThereIsNothingToDo();
       diskIsScrubbedOnRequest();
       replicaIsRebuiltWithoutASpareChunkServer();
       blockedDecommissionReportsTheReason();
@@ -69,10 +70,16 @@ final class CtlToolsTest {
     }
   }
 
-  private void acceptLossLeavesAHealthyChunkIntact() {
+  private void recoveryCommandsFailIfThereIsNothingToDo() {
     assertThat(tool("ctl", "accept-loss", "1.0").code()).as("without the warning").isEqualTo(2);
-    assertThat(tool("ctl", "accept-loss", "1.0", "--yes-lose-data").done().out())
-        .contains("HEALTHY");
+    assertThat(tool("ctl", "accept-loss", "1.0", "--yes-lose-data").err())
+        .contains("nothing was changed");
+    assertThat(tool("ctl", "merge-survivors").err()).contains("nothing was merged");
+    assertThat(tool("ctl", "recover", "--yes").err()).contains("nothing was rebuilt");
+    for (String line : List.of("merge-survivors", "recover --yes", "recover --incomplete 77")) {
+      assertThat(tool(("ctl " + line).split(" ")).code()).as(line).isEqualTo(1);
+    }
+    tool("ctl", "recover").done();
   }
 
   private void diskIsScrubbedOnRequest() {

@@ -79,6 +79,7 @@ final class StorageRoutes implements AutoCloseable {
     ROUTES.put("GET /v1/metrics", (routes, _) -> routes.metrics());
     add("GET /v1/cluster", (operator, _) -> operator.cluster());
     add("GET /v1/nodes", (operator, _) -> operator.nodes());
+    add("GET /v1/redundancy", (operator, _) -> operator.redundancy());
     add("GET /v1/volumes", (operator, _) -> operator.volumes());
     add("GET /v1/volumes/NAME/snapshots", (operator, in) -> operator.snapshots(in.text(0)));
     add("GET /v1/chunks", (operator, in) -> operator.chunks(in.text("volume")));

@@ -26,6 +26,9 @@ public record VolumeInfo(
     int snapshot,
     long parent,
     int parentSnapshot) {
+  /** The writer of a volume whose epoch was learned from its chunks, as in a rebuilt store. */
+  public static final String UNKNOWN_WRITER = "?";
+
   /** A volume that is no clone and has no snapshot. */
   public VolumeInfo(
       long id,

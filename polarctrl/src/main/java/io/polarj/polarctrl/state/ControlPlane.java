@@ -307,7 +307,7 @@ public final class ControlPlane {
       case ReleaseWriter m -> writers.release(m, reply);
       case ServiceHeartbeat m -> serviceHeartbeat(m, reply, now);
       case ReadLogGrant m -> reply.accept(logGrants.read(m));
-      case ReplaceLogGrant m -> reply.accept(logGrants.replace(m));
+      case ReplaceLogGrant m -> reply.accept(logGrants.replace(m, now));
       case StatusRequest m -> reply.accept(status(m, now));
     }
   }

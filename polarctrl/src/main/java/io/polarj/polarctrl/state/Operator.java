@@ -37,6 +37,7 @@ import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.PlanView;
 import io.polarj.polarctrl.view.RecoveryView;
+import io.polarj.polarctrl.view.RedundancyView;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.ChunkId;
@@ -234,6 +235,10 @@ public final class Operator {
     return views.cluster(now());
   }
 
+  public RedundancyView redundancy() {
+    return views.redundancy(now());
+  }
+
   public boolean storeFailing() {
     return parts.store().failure().isPresent();
   }
@@ -401,7 +406,7 @@ public final class Operator {
     Recovery recovery = new Recovery(parts, names, incomplete, now());
     recovery.analyze();
     if (!apply || recovery.rebuilt().isEmpty()) {
-      return recovery.view(apply);
+      return recovery.view(false);
     }
     StoreChange change = new StoreChange();
     for (Recovery.Rebuilt volume : recovery.rebuilt()) {

@@ -10,6 +10,7 @@ import io.polarj.polarctrl.state.repair.OrphanTable;
 import io.polarj.polarctrl.state.repair.PlanStep;
 import io.polarj.polarctrl.state.repair.PlanTable;
 import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.Recovery;
 import io.polarj.polarctrl.state.volume.Volume;
 import io.polarj.polarctrl.state.volume.VolumeCreator;
 import io.polarj.polarctrl.state.volume.VolumeOrders;
@@ -22,6 +23,9 @@ import io.polarj.polarctrl.view.IoView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.PlanView;
+import io.polarj.polarctrl.view.RedundancyView;
+import io.polarj.polarctrl.view.RedundancyView.Group;
+import io.polarj.polarctrl.view.RedundancyView.Replicas;
 import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.storage.protocol.ChunkId;
@@ -30,7 +34,10 @@ import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeMetrics;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Builds the views that operators see. Changes nothing. */
@@ -107,6 +114,34 @@ final class Views {
         unknown > 0
             ? "the database does not know " + unknown + " chunks; see `polarj ctl recover`"
             : planner.message());
+  }
+
+  RedundancyView redundancy(long nowNanos) {
+    Map<Replicas, Group> groups = new LinkedHashMap<>();
+    for (ChunkId chunk : parts.volumes().chunksNeedingMajority(nowNanos)) {
+      ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
+      Replicas replicas =
+          new Replicas(
+              found.wanted(),
+              sorted(found.voters()),
+              sorted(found.healthy()),
+              sorted(found.lost()));
+      groups.merge(
+          replicas,
+          new Group(chunk.toString(), 1, replicas),
+          (known, _) -> new Group(known.firstChunk(), known.chunks() + 1, replicas));
+    }
+    boolean reportsDue = false;
+    for (NodeTable.Node node : parts.nodes().all()) {
+      reportsDue |= parts.volumes().reportIsDue(node.number(), nowNanos);
+    }
+    Recovery recovery = new Recovery(parts, Map.of(), Set.of(), nowNanos);
+    recovery.analyze();
+    return new RedundancyView(reportsDue, List.copyOf(groups.values()), recovery.lackingReplicas());
+  }
+
+  private static List<Integer> sorted(List<Integer> nodes) {
+    return nodes.stream().sorted().toList();
   }
 
   List<NodeView> nodes(long nowNanos) {

@@ -5,11 +5,16 @@ import java.util.List;
 /**
  * The volumes that can be rebuilt from the ChunkServers' reports.
  *
- * @param applied whether they have been rebuilt
+ * @param applied whether any of them has been rebuilt
  * @param problems the obstacles, each with its remedy
  */
 public record RecoveryView(boolean applied, List<RecoveredVolume> volumes, List<String> problems) {
-  /** A volume as it would be rebuilt. It is {@code possible} if no problem concerns it. */
+  /**
+   * A volume as it would be rebuilt.
+   *
+   * @param possible whether no problem concerns it
+   * @param unavailable its chunks that will not serve yet
+   */
   public record RecoveredVolume(
       long id,
       String name,
@@ -19,7 +24,8 @@ public record RecoveryView(boolean applied, List<RecoveredVolume> volumes, List<
       int replicas,
       int chunks,
       long epoch,
-      boolean possible) {}
+      boolean possible,
+      int unavailable) {}
 
   public RecoveryView {
     volumes = List.copyOf(volumes);

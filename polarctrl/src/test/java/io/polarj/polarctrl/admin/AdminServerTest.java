@@ -216,7 +216,9 @@ final class AdminServerTest {
     assertThat(post("/v1/chunks/1.0/remake", "{\"node\":5}", 404).path("error").asText())
         .contains("no chunk '1.0'");
     assertThat(post("/v1/plans/3/cancel", "", 404).path("error").asText()).contains("plan 3");
-    assertThat(post("/v1/recovery", "{\"apply\":true}", 200).path("applied").asBoolean()).isTrue();
+    assertThat(post("/v1/recovery", "{\"apply\":true}", 200).path("applied").asBoolean())
+        .as("nothing to rebuild")
+        .isFalse();
     assertThat(post("/v1/nodes/5/dance", "", 404).path("error").asText()).contains("dance");
     assertThat(post("/v1/plans", "{", 400).path("error").asText()).contains("not JSON");
   }

@@ -4,6 +4,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
+import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
@@ -24,6 +25,9 @@ import java.util.Optional;
  * election, because a node that won it earlier would create an empty database.
  */
 record Founding(HostPlan plan, Networks networks, TopologyConnection topology, StartupWait waits) {
+  private static final String UNLESS_STORE_LOST =
+      "; if the cluster is not new, see `polarj status`";
+
   /** Refuses a backup or a source that this host cannot load into the volume. */
   static void checkFounder(HostPlan plan, Optional<StandbySetup> standby) {
     Hosts hosts = plan.cluster().hosts();
@@ -70,7 +74,10 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
             ? ""
             : "PolarCtrl at " + cluster.polarCtrlInstances() + "; see log/polarctrl.log there");
     if (!cluster.hosts().self().equals(founder)) {
-      waits.until(() -> founded() ? "" : "host " + founder.name() + " to create the database");
+      waits.until(() ->
+          founded() || recovered()
+              ? ""
+              : "host " + founder.name() + " to create the database" + UNLESS_STORE_LOST);
       return;
     }
     RestoredDatabase restored = new RestoredDatabase(plan.data());
@@ -88,6 +95,18 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
 
   private boolean founded() {
     return topology.view().topology().appointment().term() > 0;
+  }
+
+  /** A rebuilt store knows no election, and the founder may be among the lost hosts. */
+  private boolean recovered() {
+    try {
+      return new BlockingPolarCtrl(topology.polarCtrl())
+          .findVolume(ClusterIdentity.VOLUME)
+          .writer()
+          .equals(VolumeInfo.UNKNOWN_WRITER);
+    } catch (IOException _) {
+      return false; // The volume does not exist yet, or PolarCtrl is changing.
+    }
   }
 
   private void createVolume() {
@@ -127,7 +146,9 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
             .toList();
     boolean created =
         status.volumes().stream().anyMatch(volume -> volume.name().equals(ClusterIdentity.VOLUME));
-    return created || missing.isEmpty() ? "" : "the disks of " + String.join(", ", missing);
+    return created || missing.isEmpty()
+        ? ""
+        : "the disks of " + String.join(", ", missing) + UNLESS_STORE_LOST;
   }
 
   private void load(RestoredDatabase restored) {

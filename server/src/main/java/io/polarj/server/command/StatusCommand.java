@@ -11,17 +11,26 @@ import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.VolumeInfo;
+import io.polarj.polarctrl.view.StoreView;
+import io.polarj.server.admin.StorageAdmin;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.Host;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.health.ClusterFacts;
+import io.polarj.server.health.ClusterHealth;
+import io.polarj.server.health.CtrlFindings;
+import io.polarj.server.health.Finding;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.security.ClusterSecurity;
+import io.polarj.storage.protocol.DiskState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import javax.net.ssl.SSLContext;
@@ -50,7 +59,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (!DataDirectory.inUse(data.path())) {
       System.out.println(
           json
-              ? toJson(false, List.of(), List.of(), Map.of(), List.of(), List.of())
+              ? toJson(false, List.of(), List.of(), Map.of(), List.of(), List.of()).toPrettyString()
               : "stopped: nothing runs in " + data.path());
       return 1;
     }
@@ -60,9 +69,17 @@ public final class StatusCommand implements Callable<Integer> {
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
       Map<Address, String> instances =
           instances(remote.cluster(), topology.activePolarCtrl(), status);
+      List<Finding> findings =
+          allRuns(remote.cluster(), status, nodes, instances)
+                  || !Settings.read(data.path()).adminApi()
+              ? List.of()
+              : diagnose(remote.cluster(), topology);
       if (json) {
-        System.out.println(
-            toJson(true, nodes, status.nodes(), instances, proxies(status), logMembers(status)));
+        ObjectNode root =
+            toJson(true, nodes, status.nodes(), instances, proxies(status), logMembers(status));
+        findings.forEach(finding -> root.withArrayProperty("problems").add(finding.problem()));
+        findings.stream().findFirst().ifPresent(first -> root.put("next", first.remedy()));
+        System.out.println(root.toPrettyString());
       } else {
         instances.forEach((address, state) ->
             System.out.printf(
@@ -79,12 +96,71 @@ public final class StatusCommand implements Callable<Integer> {
         if (!writable(nodes)) {
           System.out.println("no node takes writes");
         }
+        findings.stream()
+            .filter(finding -> !finding.problem().equals("no node takes writes"))
+            .forEach(finding -> System.out.println("problem: " + finding.problem()));
+        findings.stream().limit(1).forEach(first -> System.out.println("next: " + first.remedy()));
       }
       return writable(nodes) ? 0 : 1;
     } catch (IOException e) {
       throw new StartException(
-          "polarctrl does not answer (" + e.getMessage() + "); the database may still be serving",
+          "polarctrl does not answer (%s); the database may still be serving%s"
+              .formatted(e.getMessage(), diagnosePolarCtrl()),
           e);
+    }
+  }
+
+  /** A diagnosis needs the admin API, whose client would double the time of a routine call. */
+  private static boolean allRuns(
+      ClusterIdentity cluster,
+      StatusReply status,
+      List<NodeRow> nodes,
+      Map<Address, String> instances) {
+    List<Integer> live =
+        status.nodes().stream()
+            .filter(node -> node.live() && node.disk() != DiskState.FAILED && node.chunks() > 0)
+            .map(NodeStatus::node)
+            .toList();
+    return nodes.stream().noneMatch(node -> node.role().equals("down"))
+        && writable(nodes)
+        && !instances.containsValue("down")
+        && logMembers(status).stream().allMatch(ServiceStatus::live)
+        && cluster.hosts().running(Host.Role.STORAGE).stream()
+            .allMatch(host -> live.containsAll(host.disks().keySet()));
+  }
+
+  private List<Finding> diagnose(ClusterIdentity cluster, TopologyConnection topology) {
+    try (StorageAdmin storage = new StorageAdmin(data.path())) {
+      return ClusterHealth.findings(
+          ClusterFacts.read(cluster, storage, topology.polarCtrl(), topology.view()));
+    } catch (IOException | StartException e) {
+      System.err.println("cannot name the next step: " + e.getMessage());
+      return List.of();
+    }
+  }
+
+  /** The lines that follow the error on several hosts. */
+  private String diagnosePolarCtrl() {
+    ClusterIdentity cluster = ClusterIdentity.require(data.path());
+    if (cluster.hosts().otherAddresses().isEmpty()) {
+      return "";
+    }
+    List<Host> running =
+        cluster.hosts().running(Host.Role.POLARCTRL).stream()
+            .filter(host -> listens(new Address(host.address(), cluster.basePort())))
+            .toList();
+    Finding finding =
+        CtrlFindings.withoutActiveInstance(
+            cluster.hosts(), running, running.isEmpty() ? Optional.empty() : store());
+    return "%nproblem: %s%nnext: %s".formatted(finding.problem(), finding.remedy());
+  }
+
+  private Optional<StoreView> store() {
+    try (StorageAdmin storage = new StorageAdmin(data.path())) {
+      return storage.store();
+    } catch (StartException e) {
+      System.err.println("cannot read the state of the store: " + e.getMessage());
+      return Optional.empty();
     }
   }
 
@@ -148,7 +224,7 @@ public final class StatusCommand implements Callable<Integer> {
     return nodes.stream().anyMatch(NodeRow::takesWrites);
   }
 
-  private static String toJson(
+  private static ObjectNode toJson(
       boolean running,
       List<NodeRow> nodes,
       List<NodeStatus> chunkServers,
@@ -194,7 +270,7 @@ public final class StatusCommand implements Callable<Integer> {
           .put("state", info.state())
           .put("stored_lsn", info.durableLsn());
     }
-    return root.toPrettyString();
+    return root;
   }
 
   private static void print(NodeStatus node) {

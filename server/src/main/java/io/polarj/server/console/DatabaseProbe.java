@@ -10,9 +10,13 @@ import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.TopologyClient;
+import io.polarj.polarctrl.server.CtrlInstance;
+import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.polarctrl.view.StoreView;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.health.ClusterFacts;
 import io.polarj.server.monitor.MonitorCodec;
 import io.polarj.server.monitor.MonitorCodec.Reply;
 import io.polarj.server.monitor.NodeSnapshot;
@@ -59,7 +63,8 @@ final class DatabaseProbe implements AutoCloseable {
 
   private final ThreadLoop loop = ThreadLoop.start("console", IdleMode.BLOCK);
   private final Network network;
-  private final BlockingPolarCtrl ctrl;
+  private final ClusterIdentity cluster;
+  private final PolarCtrlClient ctrl;
   private final TopologyClient topology;
   private final CompletableFuture<Void> firstView = new CompletableFuture<>();
   private final AtomicLong lastId = new AtomicLong();
@@ -74,7 +79,8 @@ final class DatabaseProbe implements AutoCloseable {
   DatabaseProbe(ClusterIdentity cluster, Networks networks) {
     long clientId = new SecureRandom().nextLong() >>> 1;
     network = networks.forNode(loop);
-    ctrl = new BlockingPolarCtrl(new PolarCtrlClient(loop, network, cluster.polarCtrl(), clientId));
+    this.cluster = cluster;
+    ctrl = new PolarCtrlClient(loop, network, cluster.polarCtrl(), clientId);
     topology =
         new TopologyClient(
             loop,
@@ -96,6 +102,25 @@ final class DatabaseProbe implements AutoCloseable {
     observer = next;
   }
 
+  /** Joins the nodes' state with that of the storage, which {@code server} has. */
+  ClusterFacts facts(PolarCtrlServer server) throws IOException {
+    Await.done("PolarCtrl", firstView, CTRL_LIMIT);
+    Optional<StoreView> store = server.instance().map(CtrlInstance::store);
+    Optional<ClusterFacts.Log> log = ClusterFacts.Log.read(cluster, ctrl);
+    return Await.done(
+        "PolarCtrl",
+        server.ask(operator ->
+            new ClusterFacts(
+                cluster.hosts(),
+                store,
+                operator.cluster(),
+                operator.nodes(),
+                operator.redundancy(),
+                view,
+                log)),
+        CTRL_LIMIT);
+  }
+
   /** All nodes, the primary first. */
   List<Node> nodes() throws IOException {
     Await.done("PolarCtrl", firstView, CTRL_LIMIT);
@@ -107,7 +132,7 @@ final class DatabaseProbe implements AutoCloseable {
       }
     }
     List<Node> nodes = new ArrayList<>();
-    for (NodeRow row : NodeRow.of(now, ctrl.status().services())) {
+    for (NodeRow row : NodeRow.of(now, new BlockingPolarCtrl(ctrl).status().services())) {
       CompletableFuture<Reply> reply = replies.get(row.name());
       nodes.add(
           new Node(

@@ -13,6 +13,7 @@ import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.CtrlKeys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.health.ClusterHealth;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.role.Networks;
 import io.polarj.server.security.AdminPort;
@@ -34,6 +35,7 @@ public final class WebConsole implements AdminExtension {
   private final Settings settings;
   private final Networks networks;
   private final Actions actions;
+  private volatile PolarCtrlServer ctrl;
   private volatile DatabaseProbe probe;
   private volatile History history;
   private volatile SessionRoutes sessions;
@@ -72,6 +74,7 @@ public final class WebConsole implements AdminExtension {
 
   @Override
   public void start(PolarCtrlServer ctrl) {
+    this.ctrl = ctrl;
     probe = new DatabaseProbe(cluster, networks);
     history = new History(data.resolve("console"), System::currentTimeMillis);
     sessions = new SessionRoutes(probe, history);
@@ -83,6 +86,7 @@ public final class WebConsole implements AdminExtension {
   public Map<String, Route> routes() {
     Map<String, Route> routes = new HashMap<>(Assets.routes());
     routes.put("GET /v1/database", _ -> database());
+    routes.put("GET /v1/health", _ -> Answer.json(200, ClusterHealth.findings(probe.facts(ctrl))));
     routes.put(
         "GET /v1/history", query -> Answer.json(200, history.after(query.path("after").asText())));
     routes.put("POST /v1/history/backups", this::logBackup);

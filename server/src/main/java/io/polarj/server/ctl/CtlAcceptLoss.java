@@ -1,8 +1,11 @@
 package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.server.admin.CtlClient;
+import io.polarj.server.config.StartException;
 import java.util.Map;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,17 +37,21 @@ final class CtlAcceptLoss extends CtlCommand.Base {
 
   @Override
   int run(CtlClient ctrl, CtlScreen screen) {
-    screen.watch(
-        () ->
-            CtlClient.JSON
-                .createArrayNode()
-                .add(ctrl.post("/v1/chunks/" + chunk + "/accept-loss", Map.of())),
-        CtlViews::chunks,
-        CtlAcceptLoss::hasLeader);
+    String path = "/v1/chunks/" + chunk + "/accept-loss";
+    Supplier<JsonNode> accept =
+        () -> CtlClient.JSON.createArrayNode().add(ctrl.post(path, Map.of()));
+    JsonNode first = accept.get();
+    if (serves(first)) {
+      throw new StartException(
+          "nothing was changed: chunk %s has a leader and a majority; see `polarj status`"
+              .formatted(chunk));
+    }
+    screen.watch(first, accept, CtlViews::chunks, CtlAcceptLoss::serves);
     return 0;
   }
 
-  private static boolean hasLeader(JsonNode chunks) {
-    return chunks.path(0).path("leader").asInt() > 0;
+  private static boolean serves(JsonNode chunks) {
+    return chunks.path(0).path("leader").asInt() > 0
+        && !chunks.path(0).path("state").asText().equals(ChunkState.UNAVAILABLE.name());
   }
 }

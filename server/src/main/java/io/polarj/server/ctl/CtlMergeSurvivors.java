@@ -2,6 +2,7 @@ package io.polarj.server.ctl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.server.admin.CtlClient;
+import io.polarj.server.config.StartException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
@@ -11,15 +12,22 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     description = {
       "Continue with the survivors of chunks that have lost half of their copies, such as three of six.",
-      "Their logs are merged, and no acknowledged write is lost. The missing copies are abandoned."
+      "Their logs are merged, and no acknowledged write is lost. The missing copies are abandoned.",
+      "Exits with 1 if there is nothing to merge."
     })
 final class CtlMergeSurvivors extends CtlCommand.Base {
+  private static final String PATH = "/v1/merge-survivors";
+
   @Override
   int run(CtlClient ctrl, CtlScreen screen) {
+    JsonNode first = ctrl.post(PATH, Map.of());
+    if (first.isEmpty()) {
+      throw new StartException(
+          "nothing was merged: PolarCtrl knows no chunk without a majority. It notices a loss"
+              + " after 5 s; see `polarj status`");
+    }
     screen.watch(
-        () -> ctrl.post("/v1/merge-survivors", Map.of()),
-        CtlMergeSurvivors::progress,
-        JsonNode::isEmpty);
+        first, () -> ctrl.post(PATH, Map.of()), CtlMergeSurvivors::progress, JsonNode::isEmpty);
     return 0;
   }
 

@@ -8,6 +8,7 @@ import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description =
         "Rebuild volumes that PolarCtrl's database does not know from the ChunkServers' reports."
-            + " Without --yes it only shows what could be rebuilt.")
+            + " Without --yes it only shows what could be rebuilt. With it, it exits with 1 if"
+            + " there is nothing to rebuild.")
 final class CtlRecover implements Callable<Integer> {
   private static final int OFFLINE_SECONDS = 60;
   @Mixin private CtlTarget target;
@@ -47,7 +49,7 @@ final class CtlRecover implements Callable<Integer> {
       paramLabel = "ID",
       description =
           "Recover this volume despite unavailable chunks. It cannot be written until"
-              + " their ChunkServers return.")
+              + " their ChunkServers return or their loss is accepted.")
   private Set<Long> incomplete = new TreeSet<>();
 
   @Option(
@@ -62,7 +64,14 @@ final class CtlRecover implements Callable<Integer> {
     boolean running = target.remote() || DataDirectory.inUse(target.data());
     JsonNode result = running ? online() : offline();
     screen.show(result, CtlViews::recovery);
-    return result.path("problems").isEmpty() ? 0 : 1;
+    if (!result.path("problems").isEmpty()) {
+      return 1;
+    }
+    if (yes && forgotten == null && result.path("volumes").isEmpty()) {
+      throw new StartException(
+          "nothing was rebuilt; if a volume is missing, start its ChunkServers and repeat the command");
+    }
+    return 0;
   }
 
   private JsonNode online() {

@@ -5,9 +5,11 @@ import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Iterator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Prints responses, once or repeatedly. On a terminal, each refresh replaces the previous output.
@@ -41,10 +43,20 @@ final class CtlScreen {
   /** Polls and prints every second until a response satisfies {@code last}, and returns it. */
   JsonNode watch(
       Supplier<JsonNode> poll, Function<JsonNode, String> text, Predicate<JsonNode> last) {
+    return watch(poll.get(), poll, text, last);
+  }
+
+  /** The same, beginning with a response that the caller has already received. */
+  JsonNode watch(
+      JsonNode first,
+      Supplier<JsonNode> poll,
+      Function<JsonNode, String> text,
+      Predicate<JsonNode> last) {
+    Iterator<JsonNode> answers = Stream.iterate(first, _ -> poll.get()).iterator();
     Shown shown = new Shown();
     return Repeat.until(
         () -> {
-          JsonNode answer = poll.get();
+          JsonNode answer = answers.next();
           refresh(answer, text, shown);
           return answer;
         },

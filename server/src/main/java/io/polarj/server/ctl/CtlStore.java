@@ -3,7 +3,10 @@ package io.polarj.server.ctl;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.polarctrl.view.StoreView;
 import io.polarj.server.admin.CtlClient;
+import io.polarj.server.admin.StorageAdmin;
 import io.polarj.server.config.StartException;
+import io.polarj.server.health.CtrlFindings;
+import io.polarj.server.health.Finding;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -16,7 +19,7 @@ import picocli.CommandLine.Parameters;
     description = "Show PolarCtrl's store and its members; exit code 1 when it is not healthy.",
     subcommands = {CtlStore.Add.class, CtlStore.Remove.class, CtlStore.Migrate.class})
 final class CtlStore extends CtlCommand.Base {
-  static final String PATH = "/v1/store";
+  private static final String PATH = StorageAdmin.STORE_PATH;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Override
@@ -26,21 +29,12 @@ final class CtlStore extends CtlCommand.Base {
     return problem(view(answer)).isEmpty() ? 0 : 1;
   }
 
-  static StoreView view(JsonNode answer) {
+  private static StoreView view(JsonNode answer) {
     return CtlClient.JSON.convertValue(answer, StoreView.class);
   }
 
-  /** Why no PolarCtrl host should be stopped now, or empty. */
-  static String problem(StoreView store) {
-    if (!store.active()) {
-      return "no PolarCtrl instance is active";
-    }
-    return store.instances().stream()
-        .filter(_ -> store.kind() == StoreView.Kind.BUILT_IN)
-        .filter(instance -> instance.member() && !instance.replicating())
-        .map(instance -> "PolarCtrl on " + instance.host() + " has no current copy of its store")
-        .findFirst()
-        .orElse("");
+  private static String problem(StoreView store) {
+    return CtrlFindings.ofStore(store).map(Finding::problem).orElse("");
   }
 
   private static String text(JsonNode answer) {

@@ -391,6 +391,13 @@ final class CtlViews {
     } else {
       text.append(table);
     }
+    for (JsonNode v : recovery.path("volumes")) {
+      if (applied && v.path("possible").asBoolean() && v.path("unavailable").asInt() > 0) {
+        text.append(
+            "%d chunks of '%s' do not serve yet; `polarj status` names the next command\n"
+                .formatted(v.path("unavailable").asInt(), v.path("name").asText()));
+      }
+    }
     recovery.path("problems").forEach(p -> text.append("! ").append(p.asText()).append('\n'));
     return text.toString();
   }

@@ -1,29 +1,29 @@
 package io.polarj.server.ctl;
 
-import io.polarj.polarctrl.client.BlockingPolarCtrl;
-import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.store.NodeAdmin;
 import io.polarj.polarctrl.topology.Member;
-import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
-import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeState;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.StoreView;
+import io.polarj.server.admin.StorageAdmin;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Host;
-import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.health.ClusterFacts;
+import io.polarj.server.health.ClusterHealth;
+import io.polarj.server.health.Finding;
 import io.polarj.server.role.CtrlLogDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -51,7 +51,9 @@ public final class HostCommand {
   @Command(
       name = "wait",
       mixinStandardHelpOptions = true,
-      description = "Wait until every chunk has all its copies and every database node serves.")
+      description =
+          "Wait until all copies are current and spread over the hosts and zones, and every"
+              + " database node serves.")
   void await(
       @Mixin DataOption data,
       @Option(
@@ -74,43 +76,38 @@ public final class HostCommand {
         out().println("this host has joined the cluster");
         return;
       }
-      waitFor(
-          () -> {
-            String problem = storageProblem(storage);
-            if (problem.isEmpty() && cluster.usesLog()) {
-              problem = logProblem(topology);
-            }
-            return problem.isEmpty() ? nodeProblem(topology.view()) : problem;
-          },
-          STABLE_POLLS,
-          seconds);
-      out().println("the cluster is healthy; one host can be stopped");
-    }
-  }
-
-  private static String storageProblem(StorageAdmin storage) {
-    for (NodeView node : storage.nodes()) {
-      if (node.replicas() > 0 && !StorageAdmin.reports(node)) {
-        return "chunkserver " + node.node() + " of " + node.failureDomain() + " is down";
+      List<Finding> limits = new ArrayList<>();
+      waitFor(() -> problem(cluster, storage, topology, limits), STABLE_POLLS, seconds);
+      if (limits.isEmpty()) {
+        boolean alone = cluster.hosts().otherAddresses().isEmpty();
+        out().println("the cluster is healthy" + (alone ? "" : "; one host can be stopped"));
+      } else {
+        out().println("every copy is current and every node serves, but");
+        limits.forEach(limit -> out().println("  " + limit.text()));
       }
     }
-    ClusterView summary = storage.summary();
-    int unhealthy = summary.chunks() - summary.healthy();
-    return unhealthy == 0
-        ? storage.store().map(CtlStore::problem).orElse("")
-        : unhealthy + " of " + summary.chunks() + " chunks lack a current copy";
   }
 
-  private static String nodeProblem(TopologyView view) {
-    if (view.servingPrimary().isEmpty()) {
-      return "no node takes writes";
+  /** The first problem that waiting can end. Without one, {@code limits} receives the others. */
+  private static String problem(
+      ClusterIdentity cluster,
+      StorageAdmin storage,
+      TopologyConnection topology,
+      List<Finding> limits) {
+    List<Finding> findings;
+    try {
+      findings =
+          ClusterHealth.findings(
+              ClusterFacts.read(cluster, storage, topology.polarCtrl(), topology.view()));
+    } catch (IOException e) {
+      return "PolarCtrl does not answer: " + e.getMessage();
     }
-    return view.topology().members().stream()
-        .filter(member -> !view.topology().appointment().names(member))
-        .filter(member -> view.states().get(member.name()) != MemberState.REPLICA)
-        .map(member -> member.name() + " does not serve")
-        .findFirst()
-        .orElse("");
+    if (!findings.isEmpty() && findings.getFirst().level() != Finding.Level.LIMITED) {
+      return findings.getFirst().problem() + "; see `polarj status`";
+    }
+    limits.clear();
+    limits.addAll(findings);
+    return "";
   }
 
   @Command(
@@ -263,25 +260,5 @@ public final class HostCommand {
 
   private PrintWriter out() {
     return spec.commandLine().getOut();
-  }
-
-  /** Spares may be down. Otherwise all six log nodes and three page servers must serve. */
-  private static String logProblem(TopologyConnection topology) {
-    try {
-      long serving =
-          new BlockingPolarCtrl(topology.polarCtrl())
-              .status().services().stream()
-                  .filter(status ->
-                      status.live()
-                          && status.service().kind().isLogMember()
-                          && status.service().state().equals(ServiceInfo.SERVING))
-                  .count();
-      return serving >= LogMemberSpec.MEMBERS
-          ? ""
-          : "only %d of the %d log nodes and page servers serve"
-              .formatted(serving, LogMemberSpec.MEMBERS);
-    } catch (IOException e) {
-      return "PolarCtrl does not answer: " + e.getMessage();
-    }
   }
 }

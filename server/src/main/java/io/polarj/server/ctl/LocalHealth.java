@@ -8,6 +8,7 @@ import io.polarj.polarctrl.view.ClusterView;
 import io.polarj.polarctrl.view.NodeView;
 import io.polarj.polarctrl.view.ReplicaView;
 import io.polarj.polarctrl.view.StoreView;
+import io.polarj.server.admin.StorageAdmin;
 import io.polarj.server.config.Host;
 import io.polarj.storage.protocol.ChunkRole;
 import java.util.List;

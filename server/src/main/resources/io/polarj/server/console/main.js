@@ -96,12 +96,12 @@ function showActions(runs) {
 async function poll() {
   try {
     const routes = ['database', 'cluster', 'nodes', 'chunks', 'plans?all=true', 'actions',
-      `history?after=${history.cursor}`];
-    const [nodes, cluster, servers, chunks, plans, runs, recorded] =
+      'health', `history?after=${history.cursor}`];
+    const [nodes, cluster, servers, chunks, plans, runs, findings, recorded] =
       await Promise.all(routes.map(route => request(route)));
     database = nodes;
     merge(recorded);
-    panels.showHealth(database, cluster, servers);
+    panels.showHealth(database, cluster, servers, findings);
     panels.showSchedule(database);
     panels.showNodes(database, current().throughput ?? {});
     plot();

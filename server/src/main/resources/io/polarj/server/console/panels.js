@@ -23,13 +23,15 @@ export function showStatus(text, tone, problems) {
   show('problems', ...problems.map(problem => element(`p.${tone}`, problem)));
 }
 
-export function showHealth({nodes, writable, statistics}, cluster, servers) {
+export function showHealth({nodes, writable, statistics}, cluster, servers, findings) {
   const isStandby = nodes.some(node => node.role === 'standby' && node.pid);
-  const outages = [
+  const sentences = outage => findings
+    .filter(finding => (finding.level === 'OUTAGE') === outage)
+    .map(({problem}) => `${problem[0].toUpperCase()}${problem.slice(1)}.`);
+  const outages = [...new Set([
+    ...sentences(true),
     !writable && !isStandby && 'No node takes writes.',
-    cluster.unavailable && `Chunks without a majority of their replicas: ${cluster.unavailable}.`,
-  ].filter(Boolean);
-  const reduced = cluster.degraded + cluster.underReplicated;
+  ])].filter(Boolean);
   const primary = primaryOf(nodes);
   const warnings = [
     primary.backup_overdue && `A backup is overdue. ${lastBackup(primary)}`,
@@ -51,9 +53,10 @@ export function showHealth({nodes, writable, statistics}, cluster, servers) {
       ? server.disk !== 'HEALTHY'
         && `The disk of ChunkServer ${server.node} is ${words(server.disk)}. ${server.diskMessage}`
       : `ChunkServer ${server.node} is ${words(server.state)}.`),
-    reduced && `Chunks with reduced redundancy: ${reduced}.`,
+    ...sentences(false),
     cluster.differing && `Chunks with divergent replicas: ${cluster.differing}.`,
     cluster.stuck && `Repairs are blocked: ${cluster.message}`,
+    findings.length > 0 && `Next: ${findings[0].remedy.replaceAll('`', '')}.`,
   ].filter(Boolean);
   if (outages.length > 0) {
     showStatus('Unavailable', 'error', [...outages, ...warnings]);

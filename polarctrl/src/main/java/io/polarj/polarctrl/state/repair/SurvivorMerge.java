@@ -46,11 +46,18 @@ public final class SurvivorMerge {
   public List<ChunkId> merge(long nowNanos) {
     List<ChunkId> pending = new ArrayList<>();
     List<String> obstacles = new ArrayList<>();
-    for (ChunkId chunk : parts.volumes().createdChunks()) {
+    int unknown = parts.volumes().unknownChunks().size();
+    if (unknown > 0) {
+      obstacles.add(
+          "PolarCtrl's store does not know %d chunks; first run `polarj ctl recover --yes`"
+              .formatted(unknown));
+    }
+    for (ChunkId chunk : parts.volumes().chunksNeedingMajority(nowNanos)) {
       ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
       if (found.changeable()) {
         refusals.remove(chunk);
-      } else if (found.voters().stream().anyMatch(node -> reportIsDue(node, nowNanos))) {
+      } else if (found.voters().stream()
+          .anyMatch(node -> parts.volumes().reportIsDue(node, nowNanos))) {
         pending.add(chunk);
       } else if (found.healthy().size() * 2 < found.voters().size()) {
         obstacles.add(
@@ -71,12 +78,6 @@ public final class SurvivorMerge {
       throw new RefusedException(CtrlStatus.INVALID, obstacles.getFirst() + more);
     }
     return pending;
-  }
-
-  /** A replica that has had no time to report to a new PolarCtrl must not count as missing. */
-  private boolean reportIsDue(int node, long nowNanos) {
-    return parts.nodes().awaited(node, nowNanos)
-        || (parts.nodes().up(node, nowNanos) && !parts.reports().reportedAll(node));
   }
 
   private void ask(ChunkHealth.Assessment found) {

@@ -1,6 +1,7 @@
 package io.polarj.polarctrl.state.volume;
 
 import io.polarj.platform.clock.Clock;
+import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.topology.Coordinator;
 import io.polarj.polarctrl.topology.Topology;
@@ -19,7 +20,7 @@ public record ElectionStorage(VolumeTable volumes, CtrlStore store, Clock clock)
   @Override
   public String liveWriter(String name) {
     Volume volume = volumes.find(name);
-    if (volume == null || volume.info.writer().equals(Volume.UNKNOWN_WRITER)) {
+    if (volume == null || volume.info.writer().equals(VolumeInfo.UNKNOWN_WRITER)) {
       return "";
     }
     boolean live = volume.acquisition != null || volume.leaseEndNanos - clock.nanoTime() > 0;

@@ -15,6 +15,10 @@ import java.util.Map;
 
 /**
  * The grants of the databases in log mode. PolarCtrl orders their changes, and does not read them.
+ *
+ * <p>A grant changes only while its volume has a majority. Otherwise half of the hosts, cut off
+ * from the rest, could replace log nodes and commit without the other half. If they were then lost
+ * with the store, the survivors would rebuild an outdated grant and miss those commits.
  */
 public final class LogGrants {
   private final VolumeTable volumes;
@@ -42,13 +46,20 @@ public final class LogGrants {
     return new LogGrantReply(request.requestId(), of(request.volume()), false, drainingNodes());
   }
 
-  public CtrlReply replace(ReplaceLogGrant request) {
+  public CtrlReply replace(ReplaceLogGrant request, long nowNanos) {
     Volume volume = volumes.find(request.volume());
     if (volume == null || volume.info().epoch() != request.epoch()) {
       return new Refusal(
           request.requestId(),
           CtrlStatus.STALE_EPOCH,
           "only the current writer of volume '" + request.volume() + "' may change its log");
+    }
+    if (volumes.lacksMajority(volume, nowNanos)) {
+      return new Refusal(
+          request.requestId(),
+          CtrlStatus.NOT_ENOUGH_NODES,
+          "the log keeps its members while volume '%s' lacks a majority; see `polarj status`"
+              .formatted(request.volume()));
     }
     boolean expected = of(request.volume()).equals(request.expected());
     if (expected) {

@@ -20,17 +20,20 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Rebuilds volumes that the store does not know from the ChunkServers' reports. A chunk is accepted
- * only from its leader's report, while a majority of its voters reports. So no granted epoch and no
- * member can be missed.
+ * Rebuilds volumes that the store does not know from the ChunkServers' reports. A chunk is certain
+ * if its leader and a majority of its voters report. A chunk with exactly half of its voters is
+ * accepted too, because they can be merged without losing a write.
  *
- * <p>A volume with a chunk in doubt is rebuilt only on an operator's request. That is safe because
- * an epoch is granted only after every chunk has accepted it: one certain chunk reveals the newest
- * epoch, and no writer is admitted until the other chunks return.
+ * <p>A volume with any other chunk is rebuilt only on an operator's request. No writer is admitted
+ * until every chunk has a leader again. An epoch is granted only after every chunk has accepted it,
+ * so one certain chunk reveals the newest epoch. Without one, the volume skips many epochs.
  */
 public final class Recovery {
+  private static final long SKIPPED_EPOCHS = 1_000;
+
   /** A volume that can be rebuilt. */
   public record Rebuilt(
       VolumeInfo info, List<List<Integer>> chunks, List<StoredSnapshot> snapshots) {}
@@ -50,7 +53,11 @@ public final class Recovery {
     CERTAIN,
     /** Partially created: a majority of its voters has no replica, and the others are empty. */
     PARTIAL,
-    DOUBTFUL
+    /** Exactly half of its voters report. */
+    HALF,
+    /** A majority reports, but no leader yet. */
+    ELECTING,
+    MINORITY
   }
 
   private final VolumeTable volumes;
@@ -63,6 +70,7 @@ public final class Recovery {
   private final List<Rebuilt> rebuilt = new ArrayList<>();
   private final List<RecoveredVolume> views = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+  private final List<Long> lackingReplicas = new ArrayList<>();
   private long newestGeneration;
 
   /**
@@ -94,6 +102,15 @@ public final class Recovery {
     TreeSet<String> taken = new TreeSet<>();
     volumes.infos().forEach(info -> taken.add(info.name()));
     found.forEach((id, indexes) -> analyze(id, indexes, taken));
+    Stream.concat(names.keySet().stream(), incomplete.stream())
+        .distinct()
+        .filter(id -> !found.containsKey(id) && volumes.find(id) == null)
+        .forEach(id -> problems.add("no ChunkServer reports a volume number " + id));
+  }
+
+  /** The volumes that have a chunk with fewer than half of its replicas. */
+  public List<Long> lackingReplicas() {
+    return lackingReplicas;
   }
 
   public List<Rebuilt> rebuilt() {
@@ -113,6 +130,8 @@ public final class Recovery {
     List<String> doubts = new ArrayList<>();
     List<List<Integer>> placed = new ArrayList<>();
     boolean anyCertain = false;
+    boolean lacksReplicas = false;
+    int halved = 0;
     int firstPartial = -1;
     long epoch = 0;
     int snapshot = 0;
@@ -125,32 +144,38 @@ public final class Recovery {
                 + chunk
                 + " is not reported by any ChunkServer: start the ChunkServers that hold it");
         placed.add(List.of());
+        lacksReplicas = true;
         continue;
       }
       ChunkReport newest = newest(chunk);
       Finding finding = classify(chunk, newest);
-      if (finding == Finding.DOUBTFUL) {
+      if (finding == Finding.ELECTING) {
+        doubts.add("chunk " + chunk + " has no leader yet; wait a moment");
+      } else if (finding == Finding.MINORITY) {
         doubts.add(doubt(chunk, newest));
       } else if (finding == Finding.PARTIAL && firstPartial < 0) {
         firstPartial = index;
       }
       anyCertain |= finding == Finding.CERTAIN;
+      lacksReplicas |= finding == Finding.MINORITY;
+      halved += finding == Finding.HALF ? 1 : 0;
       placed.add(newest.voters());
       epoch = Math.max(epoch, epoch(chunk));
       snapshot = Math.max(snapshot, newest.newestSnapshot());
       sample = sample == null || sample.volume().name().isEmpty() ? newest : sample;
     }
-    if (anyCertain && incomplete.contains(id)) {
-      doubts.clear();
-    } else if (!doubts.isEmpty()) {
+    int leaderless = halved + doubts.size();
+    if (!anyCertain && leaderless > 0) {
+      epoch += SKIPPED_EPOCHS;
+    }
+    if (lacksReplicas) {
+      lackingReplicas.add(id);
       doubts.add(
-          anyCertain
-              ? "if they are permanently lost: --incomplete "
-                  + id
-                  + " recovers volume "
-                  + id
-                  + " as it is"
-              : "volume number " + id + " cannot be recovered: none of its chunks has a majority");
+          "if they are permanently lost: --incomplete %d recovers volume %d as it is"
+              .formatted(id, id));
+    }
+    if (incomplete.contains(id)) {
+      doubts.clear();
     }
     int before = problems.size();
     problems.addAll(doubts);
@@ -171,7 +196,8 @@ public final class Recovery {
     long size = firstPartial < 0 ? target : firstPartial * chunkBytes;
     boolean possible = problems.size() == before;
     views.add(
-        new RecoveredVolume(id, name, size, target, chunkBytes, replicas, chunks, epoch, possible));
+        new RecoveredVolume(
+            id, name, size, target, chunkBytes, replicas, chunks, epoch, possible, leaderless));
     if (possible) {
       taken.add(name);
       CreateChunk.Origin origin = sample.snapshots().origin();
@@ -185,7 +211,7 @@ public final class Recovery {
                   chunkBytes,
                   replicas,
                   epoch,
-                  Volume.UNKNOWN_WRITER,
+                  VolumeInfo.UNKNOWN_WRITER,
                   snapshot,
                   origin.present() ? origin.chunk().volume() : 0,
                   origin.snapshot()),
@@ -327,7 +353,13 @@ public final class Recovery {
             .map(ReportTable.Replica::report)
             .allMatch(report ->
                 report.configIndex() == 0 && report.generation() == 0 && report.lastIndex() == 0);
-    return first && absent * 2 > voters.size() ? Finding.PARTIAL : Finding.DOUBTFUL;
+    if (first && absent * 2 > voters.size()) {
+      return Finding.PARTIAL;
+    }
+    if (reporting * 2 > voters.size()) {
+      return Finding.ELECTING;
+    }
+    return reporting > 0 && reporting * 2 == voters.size() ? Finding.HALF : Finding.MINORITY;
   }
 
   private String doubt(ChunkId chunk, ChunkReport newest) {
@@ -335,11 +367,8 @@ public final class Recovery {
         newest.voters().stream()
             .filter(node -> !nodes.up(node, nowNanos) || reports.replica(chunk, node) == null)
             .toList();
-    return "chunk "
-        + chunk
-        + (silent.isEmpty()
-            ? " has no leader yet; wait a moment"
-            : " has no leader or no majority: start the ChunkServers " + silent);
+    return "chunk %s has fewer than half of its replicas: start the ChunkServers %s"
+        .formatted(chunk, silent);
   }
 
   private long epoch(ChunkId chunk) {

@@ -10,9 +10,6 @@ import java.util.function.Consumer;
 
 /** A volume in PolarCtrl's memory: its stored record and the operations in progress. */
 public final class Volume {
-  /** The writer of a volume in a rebuilt store, until that writer renews its lease. */
-  static final String UNKNOWN_WRITER = "?";
-
   /** A client that is waiting for the volume to reach its target size. */
   record Waiter(long requestId, long deadlineNanos, Consumer<CtrlReply> reply) {}
 

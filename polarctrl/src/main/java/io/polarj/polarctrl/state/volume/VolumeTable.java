@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,6 +93,38 @@ public final class VolumeTable {
       }
     }
     return created;
+  }
+
+  /**
+   * The created chunks, and the new ones that a loss of half of their nodes has interrupted. A new
+   * writer must fence both kinds.
+   */
+  public List<ChunkId> chunksNeedingMajority(long nowNanos) {
+    List<ChunkId> chunks = createdChunks();
+    for (Volume volume : byId.values()) {
+      for (int index = volume.info.chunks(); index < volume.chunks.size(); index++) {
+        ChunkId chunk = new ChunkId(volume.info.id(), index);
+        ChunkHealth.Assessment found = assess(chunk, nowNanos);
+        long up = found.voters().stream().filter(node -> nodes.up(node, nowNanos)).count();
+        if (up > 0 && up * 2 == found.voters().size() && up == found.healthy().size()) {
+          chunks.add(chunk);
+        }
+      }
+    }
+    return chunks;
+  }
+
+  /** A replica that has had no time to report to a new PolarCtrl must not count as missing. */
+  public boolean reportIsDue(int node, long nowNanos) {
+    return nodes.awaited(node, nowNanos)
+        || (nodes.up(node, nowNanos) && !reports.reportedAll(node));
+  }
+
+  /** Whether half of a chunk's nodes or more are known to be down. */
+  boolean lacksMajority(Volume volume, long nowNanos) {
+    Predicate<Integer> mayRun = node -> nodes.up(node, nowNanos) || nodes.awaited(node, nowNanos);
+    return volume.chunks.subList(0, volume.info.chunks()).stream()
+        .anyMatch(voters -> voters.stream().filter(mayRun).count() * 2 <= voters.size());
   }
 
   /** Whether the volume's size covers the chunk. Only then is the chunk published and used. */

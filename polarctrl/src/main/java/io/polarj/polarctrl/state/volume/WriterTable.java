@@ -88,7 +88,7 @@ public final class WriterTable {
         report.chunk(),
         report.epoch(),
         volume.info.epoch());
-    VolumeInfo known = volume.withWriter(report.epoch(), Volume.UNKNOWN_WRITER);
+    VolumeInfo known = volume.withWriter(report.epoch(), VolumeInfo.UNKNOWN_WRITER);
     store.saveWriter(known, 0);
     volume.info = known;
     volume.epochRequestId = 0;
@@ -195,8 +195,8 @@ public final class WriterTable {
     if (request.owner().isBlank() || request.owner().length() > 200) {
       return "an owner's name has 1 to 200 characters";
     }
-    if (request.owner().equals(Volume.UNKNOWN_WRITER)) {
-      return "an owner cannot be called " + Volume.UNKNOWN_WRITER;
+    if (request.owner().equals(VolumeInfo.UNKNOWN_WRITER)) {
+      return "an owner cannot be called " + VolumeInfo.UNKNOWN_WRITER;
     }
     if (volume.info.sizeBytes() == 0) {
       return "volume '" + volume.info.name() + "' is still being created";
@@ -346,7 +346,7 @@ public final class WriterTable {
 
   /** In a rebuilt store, the first client that presents the newest epoch is the writer. */
   private void recognize(Volume volume, String owner) {
-    if (volume.info.writer().equals(Volume.UNKNOWN_WRITER)) {
+    if (volume.info.writer().equals(VolumeInfo.UNKNOWN_WRITER)) {
       VolumeInfo known = volume.withWriter(volume.info.epoch(), owner);
       store.saveVolume(known);
       volume.info = known;
