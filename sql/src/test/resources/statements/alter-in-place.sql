@@ -1,6 +1,7 @@
 # Another collation or a compatible character set needs no copy, unless the column is indexed.
 CREATE TABLE t (id INT PRIMARY KEY, v VARCHAR(6) CHARSET utf8mb3, c CHAR(4), x TEXT, k VARCHAR(6), KEY (k));
 = rows 0
+= warning 1287: 'utf8mb3' is deprecated and will be removed in a future release. Please use utf8mb4 instead
 INSERT INTO t VALUES (1, 'é', 'a', 'é', 'k'), (2, NULL, 'A', NULL, 'K');
 = rows 2
 ALTER TABLE t MODIFY v VARCHAR(9) CHARSET utf8mb4, MODIFY c CHAR(4) COLLATE utf8mb4_bin, ALGORITHM=INPLACE;

@@ -2,16 +2,27 @@
 # Its deprecation warnings are left out.
 CREATE TABLE jar (id INT PRIMARY KEY, seen DATETIME(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6), label VARCHAR(10) CHARACTER SET utf8mb3, plain TEXT) DEFAULT CHARSET = utf8mb4 COLLATE = utf8mb4_bin;
 = rows 0
+= warning 1287: 'utf8mb3' is deprecated and will be removed in a future release. Please use utf8mb4 instead
 SHOW CREATE TABLE jar;
 = Table | Create Table
 = jar | CREATE TABLE `jar` (\n  `id` int NOT NULL,\n  `seen` datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6),\n  `label` varchar(10) CHARACTER SET utf8mb3 COLLATE utf8mb3_general_ci DEFAULT NULL,\n  `plain` text COLLATE utf8mb4_bin,\n  PRIMARY KEY (`id`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin
 CREATE TABLE texts (a CHAR(2), b VARCHAR(20000), c CHAR(2) BINARY, d CHAR(2) CHARACTER SET gbk BINARY, e NCHAR(2), f CHAR(2) ASCII, g CHAR(2) UNICODE, h TEXT(200), i TEXT(200) CHARSET utf8mb4, j CHAR(2) CHARSET binary, k ENUM('é', 'it''s') COLLATE latin1_swedish_ci, l SET('a', 'bc'), m TEXT CHARSET utf16, n JSON) CHARSET latin1;
 = rows 0
+= warning 1287: 'BINARY as attribute of a type' is deprecated and will be removed in a future release. Please use a CHARACTER SET clause with _bin collation instead
+= warning 1287: 'BINARY as attribute of a type' is deprecated and will be removed in a future release. Please use a CHARACTER SET clause with _bin collation instead
+= warning 3720: NATIONAL/NCHAR/NVARCHAR implies the character set UTF8MB3, which will be replaced by UTF8MB4 in a future release. Please consider using CHAR(x) CHARACTER SET UTF8MB4 in order to be unambiguous.
+= warning 1287: 'ASCII' is deprecated and will be removed in a future release. Please use CHARACTER SET charset_name instead
+= warning 1287: 'UNICODE' is deprecated and will be removed in a future release. Please use CHARACTER SET charset_name instead
 SHOW CREATE TABLE texts;
 = Table | Create Table
 = texts | CREATE TABLE `texts` (\n  `a` char(2) DEFAULT NULL,\n  `b` varchar(20000) DEFAULT NULL,\n  `c` char(2) CHARACTER SET latin1 COLLATE latin1_bin DEFAULT NULL,\n  `d` char(2) CHARACTER SET gbk COLLATE gbk_bin DEFAULT NULL,\n  `e` char(2) CHARACTER SET utf8mb3 COLLATE utf8mb3_general_ci DEFAULT NULL,\n  `f` char(2) CHARACTER SET latin1 COLLATE latin1_swedish_ci DEFAULT NULL,\n  `g` char(2) CHARACTER SET ucs2 COLLATE ucs2_general_ci DEFAULT NULL,\n  `h` tinytext,\n  `i` text CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci,\n  `j` binary(2) DEFAULT NULL,\n  `k` enum('é','it''s') CHARACTER SET latin1 COLLATE latin1_swedish_ci DEFAULT NULL,\n  `l` set('a','bc') DEFAULT NULL,\n  `m` text CHARACTER SET utf16 COLLATE utf16_general_ci,\n  `n` json DEFAULT NULL\n) ENGINE=InnoDB DEFAULT CHARSET=latin1
 CREATE TABLE defaults (a TIMESTAMP NULL, b TIMESTAMP(2) NOT NULL DEFAULT NOW(2), c VARBINARY(4) DEFAULT 'ab', d BINARY(2) DEFAULT 0xFF01, e VARCHAR(9) DEFAULT 'a\nb\\''' COMMENT 'x\ny', f INT DEFAULT ((1 + 2)), g BIT(3) DEFAULT 5, h YEAR, i DOUBLE(7,2) DEFAULT 1.5, j INT(5) ZEROFILL DEFAULT 7, k TINYINT(1) UNSIGNED, l BOOL DEFAULT TRUE, m VARBINARY(2) DEFAULT '', n CHAR(36) DEFAULT (uuid()), o INT ZEROFILL, p DATETIME ON UPDATE NOW());
 = rows 0
+= warning 1681: Specifying number of digits for floating point data types is deprecated and will be removed in a future release.
+= warning 1681: The ZEROFILL attribute is deprecated and will be removed in a future release. Use the LPAD function to zero-pad numbers, or store the formatted numbers in a CHAR column.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: The ZEROFILL attribute is deprecated and will be removed in a future release. Use the LPAD function to zero-pad numbers, or store the formatted numbers in a CHAR column.
 SHOW CREATE TABLE defaults;
 = Table | Create Table
 = defaults | CREATE TABLE `defaults` (\n  `a` timestamp NULL DEFAULT NULL,\n  `b` timestamp(2) NOT NULL DEFAULT CURRENT_TIMESTAMP(2),\n  `c` varbinary(4) DEFAULT 'ab',\n  `d` binary(2) DEFAULT 0xFF01,\n  `e` varchar(9) DEFAULT 'a\\nb\\\\''' COMMENT 'x\\ny',\n  `f` int DEFAULT ((1 + 2)),\n  `g` bit(3) DEFAULT b'101',\n  `h` year DEFAULT NULL,\n  `i` double(7,2) DEFAULT '1.50',\n  `j` int(5) unsigned zerofill DEFAULT '00007',\n  `k` tinyint unsigned DEFAULT NULL,\n  `l` tinyint(1) DEFAULT '1',\n  `m` varbinary(2) DEFAULT '',\n  `n` char(36) DEFAULT (uuid()),\n  `o` int(10) unsigned zerofill DEFAULT NULL,\n  `p` datetime DEFAULT NULL ON UPDATE CURRENT_TIMESTAMP\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci

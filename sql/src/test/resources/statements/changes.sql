@@ -46,15 +46,19 @@ INSERT INTO t (id, v) VALUES (1, 'new') ON DUPLICATE KEY UPDATE v = 'changed';
 = rows 1
 INSERT INTO t (id, v) VALUES (1, 'new') ON DUPLICATE KEY UPDATE v = VALUES(v), k = k + 1;
 = rows 2, key 1
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 INSERT INTO t (id, v) VALUES (100, 'new') ON DUPLICATE KEY UPDATE v = VALUES(v);
 = rows 1, key 100
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 INSERT INTO t (u, v) VALUES (5, 'byu') ON DUPLICATE KEY UPDATE id = LAST_INSERT_ID(id), v = VALUES(v);
 = rows 2, key 10
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT LAST_INSERT_ID();
 = LAST_INSERT_ID()
 = 10
 INSERT INTO t (id, v) VALUES (1, 'A'), (2, 'B'), (200, 'C') ON DUPLICATE KEY UPDATE v = CONCAT(VALUES(v), '!');
 = rows 5, key 200
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 INSERT INTO t (id, v) VALUES (2, 'alias') AS new ON DUPLICATE KEY UPDATE v = new.v;
 = rows 2, key 2
 REPLACE INTO t (id, v) VALUES (2, 'replaced');

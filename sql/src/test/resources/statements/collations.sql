@@ -16,6 +16,7 @@ INSERT INTO mix VALUES ('é', 'É', 'É', 'é', '数', 'e', 0xE9, REPEAT('é', 2
 SELECT d = x a, d = l b, l = a c, l = b d, d = b e, l = 0xC9 f, d = _binary'E' g, d = BINARY 'E' h, x = 'é' i, 'é' = x j, x = 'é' COLLATE utf8mb4_general_ci k FROM mix;
 = a | b | c | d | e | f | g | h | i | j | k
 = 0 | 1 | 1 | 1 | 0 | 1 | 1 | 0 | 0 | 0 | 1
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
 SELECT COUNT(*) FROM mix WHERE l = 0xC9 AND x = 'e' COLLATE utf8mb4_general_ci;
 = COUNT(*)
 = 1
@@ -121,6 +122,9 @@ CREATE TABLE merged (id INT PRIMARY KEY, u VARCHAR(9) COLLATE utf8mb4_unicode_ci
 = rows 0
 INSERT INTO merged VALUES (1, 'a', 0xFE, 1), (1, 'A', 0xFF, 1800000000000000001) ON DUPLICATE KEY UPDATE u = IF(u = TRIM(VALUES(u)), 'same', ''), b = COALESCE(VALUES(b), ''), n = n + VALUES(n);
 = rows 3
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT * FROM merged;
 = id | u | b | n
 = 1 | same | 0xff | 1800000000000000002

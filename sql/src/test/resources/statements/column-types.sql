@@ -4,6 +4,8 @@ CREATE TABLE t (id INT PRIMARY KEY AUTO_INCREMENT, n INT NOT NULL, y YEAR, z INT
   j JSON, x TEXT, b BIT(3), s VARCHAR(9) COLLATE utf8mb4_bin NOT NULL, d DATE, k1 INT, k2 INT,
   UNIQUE (k1, k2), UNIQUE (s));
 = rows 0
+= warning 1681: The ZEROFILL attribute is deprecated and will be removed in a future release. Use the LPAD function to zero-pad numbers, or store the formatted numbers in a CHAR column.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE keyless (a INT NOT NULL, b INT NOT NULL, UNIQUE (a), UNIQUE (b));
 = rows 0
 INSERT INTO t (n, y, s) VALUES (1, 2001, 'a');

@@ -60,6 +60,7 @@ SELECT DATE '2023-08-20' > '2023/08/01 00:00:00 UTC';
 differs: the warning says datetime, where MySQL's says date
 = DATE '2023-08-20' > '2023/08/01 00:00:00 UTC'
 = 1
+= warning 4095: Delimiter '/' in position 4 in datetime value '2023/08/01 00:00:00 UTC' at row 1 is deprecated. Prefer the standard '-'.
 = warning 1292: Truncated incorrect datetime value: '2023/08/01 00:00:00 UTC'
 CREATE TABLE pair (p INT, q INT);
 = rows 0
@@ -78,6 +79,7 @@ SELECT 1/7*7000;
 = 1000.0000
 CREATE TABLE price (v DOUBLE(7,2));
 = rows 0
+= warning 1681: Specifying number of digits for floating point data types is deprecated and will be removed in a future release.
 INSERT INTO price VALUES (4.5678);
 = rows 1
 SELECT v FROM price;
@@ -96,6 +98,8 @@ DROP TABLE gauge;
 = rows 0
 CREATE TABLE post (zip INT(5) ZEROFILL);
 = rows 0
+= warning 1681: The ZEROFILL attribute is deprecated and will be removed in a future release. Use the LPAD function to zero-pad numbers, or store the formatted numbers in a CHAR column.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 INSERT INTO post VALUES (731);
 = rows 1
 SELECT CONCAT('D-',zip) FROM post;
@@ -215,6 +219,7 @@ SET group_concat_max_len = DEFAULT;
 # Constants take the type of the column, with and without an index
 CREATE TABLE k (id INT PRIMARY KEY, b BIGINT, d DATE, t TIME, y YEAR, f FLOAT(7,2), e ENUM('b','a'), KEY (b, id), KEY (d, b), KEY (e));
 = rows 0
+= warning 1681: Specifying number of digits for floating point data types is deprecated and will be removed in a future release.
 INSERT INTO k VALUES (1, 1800000000000000001, 200102, '10:00', 20, 2.3, 'a'), (2, 1800000000000000002, '99-12-31', '1 02', '0', 0x10, 1);
 = rows 2
 SELECT b IN ('1800000000000000002', '1') b, d = 200102 d, t = '10:0' t, y = 20 y, f = 2.3 f, e = 2 e FROM k ORDER BY id;
@@ -243,6 +248,7 @@ INSERT INTO q (id, v) SELECT id, id / 3 FROM k;
 = rows 2
 INSERT INTO q (id, v) VALUES (2, 1.25) ON DUPLICATE KEY UPDATE v = VALUES(v) * 2;
 = rows 2
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 UPDATE q SET s = CONCAT(ROUND(v * 1.5, 2), ' ', 1.50 / 3, ' ', TIMEDIFF('2:00', '1:00:00.5'));
 = rows 2
 SELECT v, s FROM q ORDER BY id;

@@ -17,6 +17,7 @@ CREATE TABLE `dumped` (
   KEY `doc` (`doc`(20)) COMMENT 'short'
 ) ENGINE=InnoDB AUTO_INCREMENT=17 DEFAULT CHARSET=utf8mb4 ROW_FORMAT=DYNAMIC COMMENT='a dump''s';
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 SHOW CREATE TABLE dumped;
 = Table | Create Table
 = dumped | CREATE TABLE `dumped` (\n  `id` bigint unsigned NOT NULL AUTO_INCREMENT,\n  `doc` longtext CHARACTER SET utf8mb4 COLLATE utf8mb4_bin,\n  `at` datetime(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6) ON UPDATE CURRENT_TIMESTAMP(6),\n  `bits` bit(8) DEFAULT b'101',\n  `kind` enum('a','it''s') CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci NOT NULL DEFAULT 'a',\n  `note` tinytext COMMENT 'what; it, is',\n  PRIMARY KEY (`id`),\n  UNIQUE KEY `kind` (`kind`,`at`) USING BTREE,\n  KEY `doc` (`doc`(20)) COMMENT 'short',\n  CONSTRAINT `dumped_chk_1` CHECK (json_valid(`doc`))\n) ENGINE=InnoDB AUTO_INCREMENT=17 DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci ROW_FORMAT=DYNAMIC COMMENT='a dump''s'
@@ -31,10 +32,12 @@ differs: no note that ENABLE KEYS has no effect
 = rows 0
 CREATE TABLE `exported` (`id` int(11) NOT NULL, `name` varchar(10) NOT NULL) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4;
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 ALTER TABLE `exported` ADD PRIMARY KEY (`id`), ADD KEY `name` (`name`);
 = rows 0
 ALTER TABLE `exported` MODIFY `id` int(11) NOT NULL AUTO_INCREMENT, AUTO_INCREMENT=50;
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 INSERT INTO exported (name) VALUES ('x');
 = rows 1, key 50
 ALTER TABLE exported ENGINE=InnoDB AUTO_INCREMENT=70;
@@ -72,6 +75,8 @@ SHOW CREATE TABLE words;
 = words | CREATE TABLE `words` (\n  `after` int DEFAULT NULL,\n  `engine` int DEFAULT NULL,\n  `date` date DEFAULT NULL,\n  `time` time(3) DEFAULT NULL,\n  `comment` varchar(10) DEFAULT NULL COMMENT 'c',\n  `first` int NOT NULL,\n  `status` int DEFAULT NULL,\n  `enum` enum('a','b') DEFAULT 'a',\n  `hash` int DEFAULT NULL,\n  `visible` int DEFAULT NULL,\n  `year` year DEFAULT NULL,\n  `text` tinytext,\n  `bool` tinyint(1) DEFAULT NULL,\n  `tables` int DEFAULT NULL,\n  PRIMARY KEY (`first`),\n  KEY `comment` (`comment`)\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci
 CREATE TABLE kinds (a DOUBLE PRECISION, b NATIONAL CHARACTER VARYING(5), c CHAR BYTE, d LONG VARBINARY, e FLOAT(30), f TEXT(70000), g DEC(5), h SERIAL, i MIDDLEINT UNSIGNED, j VARCHAR(3) BINARY, k BOOLEAN DEFAULT TRUE, l DATE DEFAULT '2026-01-02', m INT DEFAULT (1 + 1));
 = rows 0
+= warning 3720: NATIONAL/NCHAR/NVARCHAR implies the character set UTF8MB3, which will be replaced by UTF8MB4 in a future release. Please consider using CHAR(x) CHARACTER SET UTF8MB4 in order to be unambiguous.
+= warning 1287: 'BINARY as attribute of a type' is deprecated and will be removed in a future release. Please use a CHARACTER SET clause with _bin collation instead
 DESCRIBE kinds;
 = Field | Type | Null | Key | Default | Extra
 = a | double | YES |  | NULL | 

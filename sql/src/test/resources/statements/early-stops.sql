@@ -14,13 +14,16 @@ SELECT id, (SELECT note FROM ticket WHERE team = m.id) s FROM team m ORDER BY id
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT SQL_CALC_FOUND_ROWS (SELECT note FROM ticket WHERE team = m.id) s FROM team m ORDER BY -id LIMIT 1, 2;
 = s
 = NULL
 = 7
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 4
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT s + 1 FROM (SELECT id, (SELECT MAX(note) FROM ticket WHERE team = m.id) s FROM team m) d ORDER BY id LIMIT 1, 2;
 = s + 1
 = 8
@@ -28,6 +31,7 @@ SELECT s + 1 FROM (SELECT id, (SELECT MAX(note) FROM ticket WHERE team = m.id) s
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT id, (SELECT COUNT(*) FROM ticket WHERE team = m.id) s FROM team m ORDER BY s, id LIMIT 2;
 = id | s
 = 4 | 0
@@ -101,6 +105,7 @@ SELECT id, ROW_NUMBER() OVER () n, LAG(id) OVER () l FROM team ORDER BY id DESC 
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT id, SUM(id) OVER (ROWS UNBOUNDED PRECEDING) s FROM team ORDER BY -id;
 = id | s
 = 4 | 4

@@ -1,6 +1,7 @@
 # The definitions of events. EventSchedulerTest runs them.
 SET time_zone = '+02:00', sql_mode = 'STRICT_TRANS_TABLES';
 = rows 0
+= warning 3135: 'NO_ZERO_DATE', 'NO_ZERO_IN_DATE' and 'ERROR_FOR_DIVISION_BY_ZERO' sql modes should be used with strict mode. They will be merged with strict mode in a future release.
 CREATE EVENT a ON SCHEDULE EVERY '1:30' HOUR_MINUTE STARTS '2087-01-01 00:00:00' ENDS '2087-02-01' ON COMPLETION PRESERVE DISABLE ON REPLICA COMMENT 'it''s' DO SELECT 1;
 = rows 0
 CREATE EVENT B ON SCHEDULE AT '2087-01-01 10:00:00.7' + INTERVAL 1 DAY DO BEGIN DECLARE n INT; SET n = 1; END;
@@ -31,6 +32,7 @@ SELECT EVENT_NAME, TIME_ZONE, EVENT_DEFINITION, EVENT_TYPE, EXECUTE_AT, INTERVAL
 = h | +02:00 | DROP EVENT f | RECURRING | NULL | 3 | DAY | STRICT_TRANS_TABLES | 2087-01-01 00:00:00 | NULL | ENABLED | NOT PRESERVE | NULL | 
 SET sql_mode = 'STRICT_TRANS_TABLES';
 = rows 0
+= warning 3135: 'NO_ZERO_DATE', 'NO_ZERO_IN_DATE' and 'ERROR_FOR_DIVISION_BY_ZERO' sql modes should be used with strict mode. They will be merged with strict mode in a future release.
 SHOW CREATE EVENT a;
 = Event | sql_mode | time_zone | Create Event | character_set_client | collation_connection | Database Collation
 = a | STRICT_TRANS_TABLES | +02:00 | CREATE DEFINER=`root`@`localhost` EVENT `a` ON SCHEDULE EVERY '1:30' HOUR_MINUTE STARTS '2087-01-01 00:00:00' ENDS '2087-02-01 00:00:00' ON COMPLETION PRESERVE DISABLE ON REPLICA COMMENT 'it''s' DO SELECT 1 | utf8mb4 | utf8mb4_0900_ai_ci | utf8mb4_0900_ai_ci

@@ -33,6 +33,7 @@ SELECT id = LAST_INSERT_ID() a, LAST_INSERT_ID(id + 1) b FROM t WHERE id < 4;
 = 1 | 4
 CREATE FUNCTION bump() RETURNS INT RETURN @v := @v + 1;
 = rows 0
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SET @v = 1;
 = rows 0
 SELECT id, bump() b, @v FROM t WHERE n = @v;
@@ -46,19 +47,23 @@ SELECT id, @V := id + 1 a FROM t WHERE id = @v;
 = 4 | 5
 = 5 | 6
 = 6 | 7
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SET @v = 3;
 = rows 0
 UPDATE t SET n = (@next := n + 10) WHERE id = @v;
 = rows 1
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SELECT @next;
 = @next
 = 13
 # An assignment as a key takes effect even if no row matches.
 UPDATE t SET n = 0 WHERE id = (@missing := 99);
 = rows 0
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SELECT n FROM t WHERE id = (@lowest := (SELECT MIN(id) FROM t));
 = n
 = 1
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SELECT @missing, @lowest;
 = @missing | @lowest
 = 99 | 1

@@ -258,12 +258,14 @@ DROP DATABASE foreign_key_ddl2;
 # A parent key that is not unique
 SET restrict_fk_on_non_standard_key = OFF;
 = rows 0
+= warning 4166: 'restrict_fk_on_non_standard_key' is deprecated and will be removed in a future release. Foreign key referring to non-unique or partial keys is unsafe and may break replication.
 CREATE TABLE p (id INT PRIMARY KEY, k INT, n INT, KEY (k));
 = rows 0
 CREATE TABLE c (k INT, FOREIGN KEY (k) REFERENCES p (n));
 = error 1822 HY000: Failed to add the foreign key constraint. Missing index for constraint 'c_ibfk_1' in the referenced table 'p'
 CREATE TABLE c (k INT, FOREIGN KEY (k) REFERENCES p (k));
 = rows 0
+= warning 6124: Foreign key 'c_ibfk_1' refers to non-unique key or partial key. This is deprecated and will be removed in a future release.
 INSERT INTO p VALUES (1, 5, 0), (2, 5, 0);
 = rows 2
 INSERT INTO c VALUES (5);

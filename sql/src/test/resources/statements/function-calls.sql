@@ -50,9 +50,11 @@ SELECT calls();
 SELECT SQL_CALC_FOUND_ROWS f(id) FROM job ORDER BY p LIMIT 1, 1;
 = f(id)
 = 4
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 4
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT calls();
 = calls()
 = 4
@@ -63,6 +65,7 @@ SELECT f(id) FROM job ORDER BY p LIMIT 1, 2;
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT calls();
 = calls()
 = 4 1

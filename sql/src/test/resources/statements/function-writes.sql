@@ -44,9 +44,11 @@ SELECT calls();
 SELECT SQL_BUFFER_RESULT SQL_CALC_FOUND_ROWS c FROM traced ORDER BY q LIMIT 1;
 = c
 = 4
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS(), calls();
 = FOUND_ROWS() | calls()
 = 4 | 4 2 3 1
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SET sql_buffer_result = 1;
 = rows 0
 SELECT f(id) FROM kind ORDER BY q LIMIT 1;

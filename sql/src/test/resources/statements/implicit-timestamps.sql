@@ -3,6 +3,7 @@ CREATE TABLE plain (a TIMESTAMP NOT NULL, n INT);
 = rows 0
 SET explicit_defaults_for_timestamp = OFF, time_zone = '+02:00';
 = rows 0
+= warning 1287: 'explicit_defaults_for_timestamp' is deprecated and will be removed in a future release.
 CREATE TABLE s (a TIMESTAMP, b TIMESTAMP);
 = error 1067 42000: Invalid default value for 'b'
 CREATE TABLE s (a TIMESTAMP DEFAULT NULL);

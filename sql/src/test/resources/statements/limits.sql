@@ -31,9 +31,11 @@ SELECT SQL_CALC_FOUND_ROWS id FROM t ORDER BY id;
 = id
 = 1
 = 2
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SET sql_select_limit = 18446744073709551615;
 = rows 0
 SELECT id FROM t ORDER BY id;

@@ -11,6 +11,7 @@ differs: these options belong to XENGINE
 SELECT SQL_NO_CACHE STRAIGHT_JOIN COUNT(*) AS n FROM t;
 = n
 = 0
+= warning 1681: 'SQL_NO_CACHE' is deprecated and will be removed in a future release.
 FLUSH NO_WRITE_TO_BINLOG TABLES t;
 = rows 0
 INSERT LOW_PRIORITY IGNORE INTO t VALUES (1, 1);
@@ -248,3 +249,22 @@ differs: the ignored option gives warning 1618
 = Tables_in_options (t)
 = t
 = warning 1618: <EXTENDED> option ignored: hidden objects are not listed
+CREATE USER options_role PASSWORD EXPIRE ACCOUNT LOCK;
+differs: the ignored option gives warning 1618
+= rows 0
+= warning 1618: <PASSWORD EXPIRE> option ignored: passwords do not expire
+DROP USER options_role;
+= rows 0
+
+# A dump keeps the options that have no effect here.
+CREATE TABLE archive (id INT PRIMARY KEY) COMPRESSION = 'zlib' AUTOEXTEND_SIZE = 4194304 TABLESPACE innodb_file_per_table;
+differs: ignored options give warning 1618
+= rows 0
+= warning 1618: <COMPRESSION = 'zlib'> option ignored: only ENGINE=XENGINE compresses a table
+= warning 1618: <AUTOEXTEND_SIZE = 4194304> option ignored: tables grow as needed
+SHOW CREATE TABLE archive;
+= Table | Create Table
+= archive | CREATE TABLE `archive` (\n  `id` int NOT NULL,\n  PRIMARY KEY (`id`)\n) /*!50100 TABLESPACE `innodb_file_per_table` */ /*!80023 AUTOEXTEND_SIZE=4194304 */ ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci COMPRESSION='zlib'
+SELECT CREATE_OPTIONS FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = 'archive';
+= CREATE_OPTIONS
+= COMPRESSION="zlib"

@@ -6,6 +6,7 @@ INSERT INTO t (id, d) VALUES (1, '2020-00-00');
 = error 1292 22007: Incorrect date value: '2020-00-00' for column 'd' at row 1
 SET sql_mode = 'STRICT_ALL_TABLES';
 = rows 0
+= warning 3135: 'NO_ZERO_DATE', 'NO_ZERO_IN_DATE' and 'ERROR_FOR_DIVISION_BY_ZERO' sql modes should be used with strict mode. They will be merged with strict mode in a future release.
 INSERT INTO t VALUES (1, '2020-00-00', '2020-00-00 10:00:00', '2020-01-01'), (2, '2020-02-00', '2020-02-00 01:02:03.4', '2020-01-31 23:59:59'), (3, '2020-00-31', '2020-00-31', '2020-02-01'), (4, '2020-01-31', '2020-01-31 23:59:59', NULL), (5, '2020-02-01', '2020-02-01', NULL), (6, '2019-12-31', '2019-12-31', NULL), (7, '0000-00-00', '0000-00-00', NULL), (8, '0000-03-00', '0000-00-07', NULL), (9, 20200200, 20200200010203, NULL);
 = rows 9
 INSERT INTO t (id, ts) VALUES (10, '2020-01-00');

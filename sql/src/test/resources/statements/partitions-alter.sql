@@ -374,6 +374,7 @@ SELECT a FROM hashed WHERE b = 135 AND a = 5;
 -- An exchange ignores display widths, and neither table reuses an AUTO_INCREMENT value.
 CREATE TABLE old_orders (id INT AUTO_INCREMENT PRIMARY KEY, done TINYINT(1)) PARTITION BY RANGE (id) (PARTITION p0 VALUES LESS THAN (100), PARTITION p1 VALUES LESS THAN MAXVALUE);
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE new_orders (id INT AUTO_INCREMENT PRIMARY KEY, done TINYINT);
 = rows 0
 INSERT INTO new_orders VALUES (3, 1), (20, 1);

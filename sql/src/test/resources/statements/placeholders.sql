@@ -51,6 +51,8 @@ PREPARE s FROM 'SET NAMES ?';
 
 PREPARE s FROM 'DO @a := ?, @b := ?';
 = rows 0
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 EXECUTE s USING @text, @two;
 = rows 0
 SELECT @a, @b;

@@ -39,6 +39,7 @@ INSERT IGNORE INTO pos VALUES (5, 50), (6, DEFAULT);
 = warning 1369: CHECK OPTION failed 'queries_views.pos'
 INSERT INTO pos VALUES (6, 1) ON DUPLICATE KEY UPDATE v = v + VALUES(v);
 = rows 2, key 6
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 INSERT INTO pos SELECT 6, 4 ON DUPLICATE KEY UPDATE v = v + 4;
 = error 1369 HY000: CHECK OPTION failed 'queries_views.pos'
 REPLACE INTO pos (v, k) VALUES (3, 6);

@@ -292,12 +292,15 @@ SELECT SQL_CALC_FOUND_ROWS name FROM emp ORDER BY id LIMIT 2;
 = name
 = Ann
 = Bob
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 6
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT SQL_NO_CACHE 1;
 = 1
 = 1
+= warning 1681: 'SQL_NO_CACHE' is deprecated and will be removed in a future release.
 SELECT name FROM emp USE INDEX (name) WHERE name = 'Ann';
 = name
 = Ann
@@ -360,6 +363,7 @@ SELECT e.name FROM emp e JOIN emp e;
 SELECT @a := 5, @a + 1;
 = @a := 5 | @a + 1
 = 5 | 6
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SET @b = 3;
 = rows 0
 SELECT @b, @b * 2, @nothing, @`b`, @'b';
@@ -370,6 +374,7 @@ SELECT @b := @b + 1 FROM dept;
 = 4
 = 5
 = 6
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SELECT MAX(pay) INTO @m FROM emp;
 = rows 1
 SELECT @m;

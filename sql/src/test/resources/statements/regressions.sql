@@ -193,6 +193,7 @@ DROP TABLE jar;
 # Charset replaced
 CREATE TABLE jar (label VARCHAR(10) CHARACTER SET utf8mb3);
 = rows 0
+= warning 1287: 'utf8mb3' is deprecated and will be removed in a future release. Please use utf8mb4 instead
 SELECT character_set_name AS character_set_name FROM information_schema.columns WHERE table_schema = DATABASE();
 = character_set_name
 = utf8mb3

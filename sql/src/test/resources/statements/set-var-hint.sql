@@ -37,6 +37,7 @@ SELECT /*+ SET_VAR(group_concat_max_len = 4) */ GROUP_CONCAT(n ORDER BY n) a FRO
 SELECT /*+ SET_VAR(sql_mode = 'STRICT_ALL_TABLES') */ id, COUNT(*) c FROM t WHERE id = 1 GROUP BY n;
 = id | c
 = 1 | 1
+= warning 3135: 'NO_ZERO_DATE', 'NO_ZERO_IN_DATE' and 'ERROR_FOR_DIVISION_BY_ZERO' sql modes should be used with strict mode. They will be merged with strict mode in a future release.
 SELECT /*+ SET_VAR(max_join_size = 1) */ SUM(a.n + b.n) c FROM t a, t b;
 = error 1104 42000: The SELECT would examine more than MAX_JOIN_SIZE rows; check your WHERE and use SET SQL_BIG_SELECTS=1 or SET MAX_JOIN_SIZE=# if the SELECT is okay
 SELECT @@sql_big_selects a;

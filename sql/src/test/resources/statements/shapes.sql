@@ -34,9 +34,11 @@ SELECT @r := @r + 1 AS place, n FROM sale ORDER BY -n;
 = 1 | 8
 = 2 | 5
 = 3 | 3
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 SELECT place FROM (SELECT @r := @r + 1 AS place, n FROM sale ORDER BY -n) d WHERE n = 3;
 = place
 = 6
+= warning 1287: Setting user variables within expressions is deprecated and will be removed in a future release. Consider alternatives: 'SET variable=expression, ...', or 'SELECT expression(s) INTO variables(s)'.
 
 # Set operations
 SELECT 4 AS n UNION SELECT 9 ORDER BY -n;
@@ -69,15 +71,19 @@ SELECT n FROM sale UNION SELECT 4 ORDER BY sale.n;
 SELECT SQL_CALC_FOUND_ROWS 11 AS n UNION SELECT 12 UNION SELECT 13 ORDER BY n LIMIT 1;
 = n
 = 11
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 (SELECT SQL_CALC_FOUND_ROWS n FROM sale LIMIT 2) UNION ALL (SELECT n FROM sale) LIMIT 1;
 = n
 = 3
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 5
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 
 # USING and NATURAL
 CREATE TABLE lft (p INT, k INT, j INT);
@@ -117,11 +123,13 @@ SET @x = 1;
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 2
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT n FROM sale LIMIT 7, 1;
 = n
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 
 # Operator precedence and adjacent strings
 SELECT 1 BETWEEN 0 AND 2 BETWEEN 0 AND 1, 0 = 1 IN (2), 0 = 'a' LIKE 'b', 0 = 'a' REGEXP 'b', 'a' "b" AS s;

@@ -15,6 +15,8 @@ SELECT LOCATE('e', 'café') a, LOCATE('É', 'café') b, LOCATE('è', 'café') c,
 SELECT LOCATE('e', 'café' COLLATE utf8mb4_general_ci) a, LOCATE('è', 'café' COLLATE utf8mb4_general_ci) b, LOCATE(_latin1'e', CONVERT('café' USING latin1)) c, LOCATE('A', 'a' COLLATE utf8mb4_0900_as_cs) d, LOCATE('A' COLLATE utf8mb4_bin, 'a') e, LOCATE(BINARY 'A', 'a') f, LOCATE('A', BINARY 'a') g;
 = a | b | c | d | e | f | g
 = 0 | 4 | 4 | 0 | 1 | 1 | 0
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
 SELECT FIND_IN_SET('e', 'a,É') a, FIND_IN_SET('', 'a,,b') b, FIND_IN_SET('', '') c, FIND_IN_SET('a,b', 'a,b') d, FIND_IN_SET('a ', 'a' COLLATE utf8mb4_bin) e, FIND_IN_SET('', 'a,') f, FIND_IN_SET('a', 'a ,b') g;
 = a | b | c | d | e | f | g
 = 2 | 2 | 0 | 0 | 0 | 2 | 0
@@ -48,6 +50,7 @@ SELECT CAST(0x41FF AS CHAR) a;
 SELECT CONVERT('a数' USING latin1) a, HEX(CONVERT('数' USING gbk)) b, CONVERT(0xCAFD USING gbk) c, HEX(CAST(l AS BINARY)) d, CONVERT(BINARY CONVERT('Ã©' USING latin1) USING utf8mb4) e, HEX(CAST('é' AS BINARY)) f FROM tag;
 = a | b | c | d | e | f
 = a? | CAFD | 数 | 4BF66C6E | é | C3A9
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
 SELECT CAST('abc' AS CHAR(2)) a, CAST('abc' AS CHAR(0)) b, HEX(CAST('abc' AS BINARY(2))) c, HEX(CAST('a' AS BINARY(2))) d;
 = a | b | c | d
 = ab |  | 6162 | 6100
@@ -60,6 +63,7 @@ SELECT HEX(UPPER('ßÿǆⴀა')) a, HEX(LOWER('İẞ')) b, HEX(LOWER('ẞ' COLL
 SELECT QUOTE('a\Z\0''\\') a, QUOTE(NULL) b, SOUNDEX('Ashcraft') c, SOUNDEX('Tymczak') d, SOUNDEX('éa b') e, SOUNDEX('12') f, 'Robert' SOUNDS LIKE 'Rupert' g, CHARSET(QUOTE(BINARY 'a')) h;
 = a | b | c | d | e | f | g | h
 = 'a\\Z\\0\\'\\\\' | NULL | A2613 | T520 | é100 |  | 1 | utf8mb4
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
 SELECT INSERT('abc', 4, 1, 'x') a, INSERT('abc', 2, -1, 'x') b, LPAD('a', 3, '') c, RPAD('a', 3, '') d, LEFT('abc', 1.5) e, SUBSTRING('abc', -4) f, RIGHT('abc', 18446744073709551615) g, REPEAT('', 9999999999) h, ELT(1.6, 1, 2.50) i, INSERT('', 1, 1, 'x') j;
 = a | b | c | d | e | f | g | h | i | j
 = abc | ax |  |  | ab |  | abc |  | 2.50 | 
@@ -106,6 +110,7 @@ SELECT REGEXP_REPLACE('a', 'a', '$3');
 SELECT 'é' LIKE 'E' a, 'a' COLLATE utf8mb4_0900_as_cs LIKE 'A' b, 'ß' LIKE 'ss' c, 'a ' COLLATE utf8mb4_bin LIKE 'a' d, BINARY 'é' LIKE '_' e, 'a%' LIKE 'a|%' ESCAPE '|' f, 'a\\' LIKE 'a\\' g;
 = a | b | c | d | e | f | g
 = 1 | 0 | 0 | 0 | 0 | 1 | 1
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
 SELECT 'a' LIKE 'a' ESCAPE 'xy';
 = error 1210 HY000: Incorrect arguments to ESCAPE
 SELECT HEX(WEIGHT_STRING('aé数')) a, HEX(WEIGHT_STRING('aÉ' COLLATE utf8mb4_0900_as_cs)) b, HEX(WEIGHT_STRING(l)) c, HEX(WEIGHT_STRING(b)) d, HEX(WEIGHT_STRING('a ' COLLATE utf8mb4_general_ci)) e FROM tag;

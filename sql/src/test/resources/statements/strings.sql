@@ -37,6 +37,9 @@ SELECT 'a' = 'A', 'a' = 'á', 'ß' = 'ss', 'a' = 'a ', 'a' < 'B', 'a' LIKE 'A', 
 SELECT BINARY 'a' = 'A', 'a' = BINARY 'A', 'a' COLLATE utf8mb4_bin = 'A', CAST('a' AS BINARY) = 'a', CONVERT('a' USING utf8mb4), CONVERT('é' USING latin1), _utf8mb4'x', N'x', CAST('abc' AS CHAR(2)), CAST('abc' AS BINARY(5));
 = BINARY 'a' = 'A' | 'a' = BINARY 'A' | 'a' COLLATE utf8mb4_bin = 'A' | CAST('a' AS BINARY) = 'a' | CONVERT('a' USING utf8mb4) | CONVERT('é' USING latin1) | x | x | CAST('abc' AS CHAR(2)) | CAST('abc' AS BINARY(5))
 = 0 | 0 | 0 | 1 | a | é | x | x | ab | 0x6162630000
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
+= warning 3720: NATIONAL/NCHAR/NVARCHAR implies the character set UTF8MB3, which will be replaced by UTF8MB4 in a future release. Please consider using CHAR(x) CHARACTER SET UTF8MB4 in order to be unambiguous.
 = warning 1292: Truncated incorrect CHAR(2) value: 'abc'
 SELECT 'abc' REGEXP 'b', 'abc' REGEXP '^b', 'ABC' REGEXP 'b', 'abc' RLIKE 'a.c', 'abc' NOT REGEXP 'z', 'a1' REGEXP '[[:digit:]]', 'a' REGEXP 'a|b', REGEXP_REPLACE('abc', 'b', 'X'), REGEXP_SUBSTR('abc123', '[0-9]+'), REGEXP_INSTR('abc', 'c');
 = 'abc' REGEXP 'b' | 'abc' REGEXP '^b' | 'ABC' REGEXP 'b' | 'abc' RLIKE 'a.c' | 'abc' NOT REGEXP 'z' | 'a1' REGEXP '[[:digit:]]' | 'a' REGEXP 'a|b' | REGEXP_REPLACE('abc', 'b', 'X') | REGEXP_SUBSTR('abc123', '[0-9]+') | REGEXP_INSTR('abc', 'c')
@@ -57,6 +60,9 @@ SELECT LENGTH(UUID()), IS_UUID('6ccd780c-baba-1026-9564-5b8c656024db'), HEX(UUID
 SELECT 1 || 0, 'a' || 'b', 1 && 1;
 = 1 || 0 | 'a' || 'b' | 1 && 1
 = 1 | 0 | 1
+= warning 1287: '|| as a synonym for OR' is deprecated and will be removed in a future release. Please use OR instead
+= warning 1287: '|| as a synonym for OR' is deprecated and will be removed in a future release. Please use OR instead
+= warning 1287: '&&' is deprecated and will be removed in a future release. Please use AND instead
 = warning 1292: Truncated incorrect DOUBLE value: 'a'
 = warning 1292: Truncated incorrect DOUBLE value: 'b'
 SELECT 'x' AS a, 'y' b, 'z' AS 'c d', 1 `e f`, 'x';
@@ -225,6 +231,7 @@ SELECT a FROM w WHERE a LIKE 'a%' ORDER BY a, BINARY a;
 = a b
 = a-b
 = ab
+= warning 1287: 'BINARY expr' is deprecated and will be removed in a future release. Please use CAST instead
 SELECT a FROM w WHERE a > 'y' ORDER BY a;
 = a
 = Z

@@ -291,6 +291,7 @@ SELECT COUNT(*) > 0 FROM information_schema.CHARACTER_SETS;
 SELECT COUNT(*) > 0 FROM information_schema.PROCESSLIST;
 = COUNT(*) > 0
 = 1
+= warning 1287: 'INFORMATION_SCHEMA.PROCESSLIST' is deprecated and will be removed in a future release. Please use performance_schema.processlist instead
 SELECT COUNT(*) >= 0 FROM information_schema.PARTITIONS WHERE TABLE_SCHEMA = 'tables';
 = COUNT(*) >= 0
 = 1

@@ -69,8 +69,8 @@ INSERT INTO d (id, da) VALUES (4, '2024-00-10');
 INSERT INTO d (id, da) VALUES (4, 'abc');
 = error 1292 22007: Incorrect date value: 'abc' for column 'da' at row 1
 INSERT INTO d (id, da) VALUES (4, '2024-02-01 10:00:00');
-differs: no note that a DATE drops the time
 = rows 1
+= note 1292: Incorrect date value: '2024-02-01 10:00:00' for column 'da' at row 1
 INSERT INTO d (id, dt) VALUES (5, '2024-02-01');
 = rows 1
 INSERT INTO d (id, dt) VALUES (6, '2024-02-01T10:11:12');
@@ -93,6 +93,8 @@ INSERT INTO d (id, y) VALUES (12, 70), (13, '69'), (14, 0), (15, '0');
 = rows 4
 INSERT INTO d (id, da) VALUES (16, '20240301'), (17, '24/3/1'), (18, 240301), (19, '2024.03.01');
 = rows 4
+= warning 4095: Delimiter '/' in position 2 in datetime value '24/3/1' at row 2 is deprecated. Prefer the standard '-'.
+= warning 4095: Delimiter '.' in position 4 in datetime value '2024.03.01' at row 4 is deprecated. Prefer the standard '-'.
 SELECT id, da, t, t3, dt, dt6, ts, ts3, y + 0 FROM d ORDER BY id;
 = id | da | t | t3 | dt | dt6 | ts | ts3 | y + 0
 = 1 | 2024-02-29 | 10:11:13 | 10:11:12.346 | 2024-02-29 10:11:13 | 2024-02-29 10:11:12.123456 | 2024-02-29 10:11:12 | 2024-02-29 10:11:13.000 | 2024
@@ -209,9 +211,8 @@ SET time_zone = 'Nowhere/Land';
 SET sql_mode = '';
 = rows 0
 INSERT INTO d (id, da, dt) VALUES (40, '0000-00-00', '2024-02-30'), (41, 'abc', '2024-13-01 10:00:00');
-differs: an impossible date gives warning 1265, where MySQL has 1264
 = rows 2
-= warning 1265: Data truncated for column 'dt' at row 1
+= warning 1264: Out of range value for column 'dt' at row 1
 = warning 1265: Data truncated for column 'da' at row 2
 = warning 1265: Data truncated for column 'dt' at row 2
 SELECT id, da, dt FROM d WHERE id >= 40 ORDER BY id;

@@ -67,6 +67,7 @@ PURGE BINARY LOGS TO 'binlog.000001';
 SELECT @@log_bin, @@gtid_mode, @@global.gtid_executed, @@global.gtid_purged, @@binlog_format, @@binlog_checksum;
 = @@log_bin | @@gtid_mode | @@global.gtid_executed | @@global.gtid_purged | @@binlog_format | @@binlog_checksum
 = 0 | OFF |  |  | ROW | CRC32
+= warning 1287: '@@binlog_format' is deprecated and will be removed in a future release.
 SHOW BINARY LOGS;
 = error 1381 HY000: You are not using binary logging
 SHOW SLAVE STATUS;
@@ -148,6 +149,7 @@ SELECT /*+ MAX_EXECUTION_TIME(1000) */ 1;
 = 1
 SELECT /*!40001 SQL_NO_CACHE */ * FROM t;
 = id | a
+= warning 1681: 'SQL_NO_CACHE' is deprecated and will be removed in a future release.
 /* ping */ SELECT 1;
 = 1
 = 1

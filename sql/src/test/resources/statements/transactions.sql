@@ -204,3 +204,20 @@ COMMIT;
 = rows 0
 UPDATE t SET v = v + 1 WHERE id = 1;
 = rows 1
+
+# A savepoint alone is no work outside a global transaction.
+session xa
+SET autocommit = 0;
+= rows 0
+SAVEPOINT early;
+= rows 0
+XA START 'order-1';
+= rows 0
+ROLLBACK TO early;
+= error 1305 42000: SAVEPOINT early does not exist
+XA END 'order-1';
+= rows 0
+XA ROLLBACK 'order-1';
+= rows 0
+SET autocommit = 1;
+= rows 0

@@ -15,31 +15,39 @@ INSERT INTO label VALUES (1, 'one'), (7, 'seven');
 = rows 2
 INSERT INTO t VALUES (1, 2, 0), (2, 3, 0) ON DUPLICATE KEY UPDATE n = (SELECT m FROM s WHERE s.k = VALUES(t.k));
 = rows 4
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 7,9
 INSERT INTO t VALUES (1, 2, 3) ON DUPLICATE KEY UPDATE n = (SELECT VALUES(n) + n);
 = rows 2
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 10,9
 INSERT INTO t VALUES (1, 2, 3) ON DUPLICATE KEY UPDATE n = (SELECT SUM(m + VALUES(n)) + VALUES(n) FROM s);
 = rows 2
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 25,9
 INSERT INTO t VALUES (1, 2, 7), (2, 3, 8) ON DUPLICATE KEY UPDATE n = EXISTS (SELECT 1 FROM s WHERE m IN (SELECT VALUES(n)));
 = rows 4
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 1,0
 INSERT INTO t VALUES (1, 2, 3) ON DUPLICATE KEY UPDATE n = (SELECT x FROM (SELECT VALUES(n) x UNION SELECT 1) d ORDER BY x DESC LIMIT 1);
 = rows 2
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 3,0
 INSERT INTO t VALUES (1, 2, 3) ON DUPLICATE KEY UPDATE n = (SELECT MAX(m) FROM s WHERE s.k = VALUES(k));
+differs: the warning is that of any other VALUES()
 = rows 2
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 0
@@ -55,6 +63,7 @@ SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = 9,0
 INSERT INTO v VALUES (1, 2, 0) ON DUPLICATE KEY UPDATE n = (SELECT m FROM s WHERE k = VALUES(kind));
 = rows 2
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 7,0
@@ -95,6 +104,7 @@ SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = 9,9
 INSERT INTO t SELECT id, 0, 1 FROM s ON DUPLICATE KEY UPDATE n = (SELECT LENGTH(word) + VALUES(n) FROM label WHERE code = m);
 = rows 4
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 SELECT GROUP_CONCAT(n ORDER BY id) n FROM t;
 = n
 = 6

@@ -23,6 +23,11 @@ CREATE TABLE wp_posts (
   KEY post_author (post_author)
 ) DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_unicode_520_ci;
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE wp_options (
   option_id bigint(20) unsigned NOT NULL auto_increment,
   option_name varchar(191) NOT NULL default '',
@@ -33,6 +38,7 @@ CREATE TABLE wp_options (
   KEY autoload (autoload)
 ) DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_unicode_520_ci;
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE wp_postmeta (
   meta_id bigint(20) unsigned NOT NULL auto_increment,
   post_id bigint(20) unsigned NOT NULL default '0',
@@ -43,14 +49,28 @@ CREATE TABLE wp_postmeta (
   KEY meta_key (meta_key(191))
 ) DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_unicode_520_ci;
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE wp_terms (term_id bigint(20) unsigned NOT NULL auto_increment, name varchar(200) NOT NULL default '', slug varchar(200) NOT NULL default '', term_group bigint(10) NOT NULL default 0, PRIMARY KEY  (term_id), KEY slug (slug(191)), KEY name (name(191)));
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE wp_term_taxonomy (term_taxonomy_id bigint(20) unsigned NOT NULL auto_increment, term_id bigint(20) unsigned NOT NULL default 0, taxonomy varchar(32) NOT NULL default '', description longtext NOT NULL, parent bigint(20) unsigned NOT NULL default 0, count bigint(20) NOT NULL default 0, PRIMARY KEY  (term_taxonomy_id), UNIQUE KEY term_id_taxonomy (term_id,taxonomy), KEY taxonomy (taxonomy));
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 CREATE TABLE wp_term_relationships (object_id bigint(20) unsigned NOT NULL default 0, term_taxonomy_id bigint(20) unsigned NOT NULL default 0, term_order int(11) NOT NULL default 0, PRIMARY KEY  (object_id,term_taxonomy_id), KEY term_taxonomy_id (term_taxonomy_id));
 = rows 0
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
+= warning 1681: Integer display width is deprecated and will be removed in a future release.
 INSERT INTO `wp_options` (`option_name`, `option_value`, `autoload`) VALUES ('siteurl', 'http://example.org', 'yes') ON DUPLICATE KEY UPDATE `option_name` = VALUES(`option_name`), `option_value` = VALUES(`option_value`), `autoload` = VALUES(`autoload`);
 = rows 1, key 1
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
+= warning 1287: 'VALUES function' is deprecated and will be removed in a future release. Please use an alias (INSERT INTO ... VALUES (...) AS alias) and replace VALUES(col) in the ON DUPLICATE KEY UPDATE clause with alias.col instead
 INSERT INTO wp_options (option_name, option_value, autoload) VALUES ('blogname', 'It''s a blog', 'yes'), ('_transient_timeout_x', '1600000000', 'no'), ('_transient_x', 'old', 'no'), ('_transient_timeout_y', '1900000000', 'no'), ('_transient_y', 'new', 'no');
 = rows 5, key 2
 INSERT INTO `wp_posts` (`post_author`, `post_date`, `post_date_gmt`, `post_content`, `post_title`, `post_excerpt`, `post_name`) VALUES (1, '2024-01-02 03:04:05', '0000-00-00 00:00:00', 'Hello <b>world</b>', 'Hello', '', 'hello'), (1, '2024-02-03 00:00:00', '2024-02-03 00:00:00', 'Second', 'Second post', '', 'second'), (2, '2024-02-10 00:00:00', '2024-02-10 00:00:00', 'A page', 'Page', '', 'page');
@@ -78,9 +98,11 @@ SELECT SQL_CALC_FOUND_ROWS  wp_posts.ID FROM wp_posts  WHERE 1=1  AND ((wp_posts
 = ID
 = 2
 = 1
+= warning 1287: SQL_CALC_FOUND_ROWS is deprecated and will be removed in a future release. Consider using two separate queries instead.
 SELECT FOUND_ROWS();
 = FOUND_ROWS()
 = 3
+= warning 1287: FOUND_ROWS() is deprecated and will be removed in a future release. Consider using COUNT(*) instead.
 SELECT wp_posts.* FROM wp_posts WHERE ID IN (1,4) ORDER BY ID;
 = ID | post_author | post_date | post_date_gmt | post_content | post_title | post_excerpt | post_status | post_name | post_modified | post_parent | menu_order | post_type | comment_count
 = 1 | 1 | 2024-01-02 03:04:05 | 0000-00-00 00:00:00 | Hello <b>world</b> | Hello |  | publish | hello | 0000-00-00 00:00:00 | 0 | 0 | post | 0

@@ -4,15 +4,11 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.sql.catalog.text.PartitionText;
-import io.polarj.sql.lex.PortableText;
-import io.polarj.sql.lex.Token;
-import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Outline.Clause;
 import io.polarj.sql.parse.ast.Outline.Kind;
 import io.polarj.sql.parse.ast.Statement;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -22,7 +18,6 @@ record TableClauses(StatementText text, Outline outline) {
 
   /** Makes MySQL's parser accept the clauses. */
   void correctSyntax() {
-    outline.clauses(Kind.CHECK).forEach(this::makeCondition);
     for (Clause comment : outline.clauses(Kind.COMMENT)) {
       text.limitString(text.last(comment.span()), MAX_COMMENT_LENGTH);
     }
@@ -37,17 +32,6 @@ record TableClauses(StatementText text, Outline outline) {
     }
     if (text.at(1).is("INDEX") && text.at(2).is("PRIMARY")) {
       text.replace(2, 2, "`PRIMARY`");
-    }
-  }
-
-  private void makeCondition(Clause check) {
-    Outline.Span span = outline.spans(Kind.EXPRESSION, check.span()).getFirst();
-    int first = text.first(span);
-    int last = text.last(span);
-    List<Token> tokens = IntStream.rangeClosed(first, last).mapToObj(text::at).toList();
-    if (!MySqlParser.isPredicate(PortableText.of(outline.text(), tokens))) {
-      text.insertBefore(first, "(");
-      text.insertAfter(last, " <> 0)");
     }
   }
 

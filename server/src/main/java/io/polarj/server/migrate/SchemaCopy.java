@@ -1,6 +1,7 @@
 package io.polarj.server.migrate;
 
 import com.google.common.base.Suppliers;
+import io.polarj.sql.error.Deprecation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,8 +92,8 @@ final class SchemaCopy {
     Optional<String> refusal =
         statements.stream().map(target::refusal).flatMap(Optional::stream).findFirst();
     if (refusal.isEmpty()) {
-      target
-          .query("SHOW WARNINGS")
+      target.query("SHOW WARNINGS").stream()
+          .filter(row -> !Deprecation.hasCode(Integer.parseInt(row.get("Code"))))
           .forEach(row -> findings.warning(definition + ": " + row.get("Message")));
     }
     cleanup.forEach(target::execute);

@@ -238,13 +238,8 @@ class ExactMigrationTest {
         "INSERT INTO d.u VALUES (x'EDA080', NULL), (NULL, '한')");
     // Only MariaDB has stored the surrogate in UTF-8.
     assertThat(copy(product.port()).failed())
-        .contains(
-            "0x815F in column `a`",
-            "0x98 in column `b`",
-            "`c`",
-            "`d`",
-            "problems above (" + (product == Product.MARIADB ? 5 : 4))
-        .doesNotContain("`valid`");
+        .contains("0xD800 in column `d`", "problems above (" + (product == Product.MARIADB ? 2 : 1))
+        .doesNotContain("`a`", "`b`", "`c`", "`valid`");
   }
 
   @Test

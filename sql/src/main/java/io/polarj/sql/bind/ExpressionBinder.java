@@ -290,8 +290,9 @@ final class ExpressionBinder {
     if (UserLocks.FUNCTIONS.contains(name)) {
       bind.session.requirePrimary();
     }
+    List<SqlNode> operands = name.equals("JSON_SEARCH") ? withEscape(e, 3) : e.getOperandList();
     return bind.rex.makeCall(
-        bind.validator.typeOf(e), FunctionLibrary.find(name), bindAll(e.getOperandList()));
+        bind.validator.typeOf(e), FunctionLibrary.find(name), bindAll(operands));
   }
 
   private RexNode logical(SqlCall e) {
@@ -335,8 +336,17 @@ final class ExpressionBinder {
   }
 
   private RexNode like(SqlCall e) {
-    RexNode like = bind.rex.truth(SqlStdOperatorTable.LIKE, bindAll(e.getOperandList()));
+    RexNode like = bind.rex.truth(SqlStdOperatorTable.LIKE, bindAll(withEscape(e, 2)));
     return ((SqlLikeOperator) e.getOperator()).isNegated() ? not(like) : like;
+  }
+
+  /** The operands, with an empty escape character if it is omitted under NO_BACKSLASH_ESCAPES. */
+  private List<SqlNode> withEscape(SqlCall e, int position) {
+    List<SqlNode> operands = new ArrayList<>(e.getOperandList());
+    if (operands.size() == position && !bind.session.escapesPatterns()) {
+      operands.add(SqlLiteral.createCharString("", e.getParserPosition()));
+    }
+    return operands;
   }
 
   private RexNode between(SqlCall e) {

@@ -104,22 +104,35 @@ public final class TableOptions {
 
   /** CREATE_OPTIONS of information_schema.TABLES. */
   public static String createOptions(TableDef table) {
-    String options = print(table, CREATE_OPTIONS);
+    String options = print(table, CREATE_OPTIONS, '"');
     return Partitioning.of(table) == null ? options : (options + " partitioned").strip();
+  }
+
+  /** The hints that SHOW CREATE TABLE prints before the engine, each followed by a space. */
+  public static String fileHints(TableDef table) {
+    String step = hint(table, "AUTOEXTEND_SIZE");
+    return ("INNODB_FILE_PER_TABLE".equals(hint(table, "TABLESPACE"))
+            ? "/*!50100 TABLESPACE `innodb_file_per_table` */ "
+            : "")
+        + (step == null ? "" : "/*!80023 AUTOEXTEND_SIZE=" + step + " */ ");
   }
 
   /** The hints as SHOW CREATE TABLE prints them. */
   public static String hints(TableDef table) {
-    return print(table, HINTS);
+    return print(table, HINTS, '\'');
   }
 
-  private static String print(TableDef table, List<String> names) {
+  private static String print(TableDef table, List<String> names, char quote) {
     StringJoiner text = new StringJoiner(" ");
     for (String name : names) {
       String value = hint(table, name.toUpperCase(Locale.ROOT));
       if (value != null) {
         text.add(name + "=" + value);
       }
+    }
+    String compression = table.options().getOrDefault("COMPRESSION", "");
+    if (compression.matches("(?i)zlib|lz4|none")) {
+      text.add("COMPRESSION=" + quote + compression + quote);
     }
     if (TableStorage.of(table).cold()) {
       text.add("COLD_STORAGE=1");

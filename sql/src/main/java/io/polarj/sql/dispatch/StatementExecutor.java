@@ -132,6 +132,7 @@ public final class StatementExecutor {
           true,
           () -> {
             MySqlParser.Parsed parsed = parse(sql, options);
+            SqlEngine.checkClientSyntax(session, sql);
             run(sql, parsed.statement(), parsed.outline(), NO_PARAMETERS, sink);
           });
     }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.NullMarked;
 record StatementPreparer(SqlEngine engine, Session session) {
   PreparedPlan prepare(String sql) {
     MySqlParser.Parsed parsed = SqlEngine.parseWithParameters(session, sql);
+    SqlEngine.checkClientSyntax(session, sql);
     if (parsed.statement() instanceof Statement.Command command) {
       if (parsed.parameterCount() > 0 && !(command instanceof ProgramCommand.Call)) {
         requireUpgrade();

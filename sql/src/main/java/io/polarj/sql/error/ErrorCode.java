@@ -3,7 +3,8 @@ package io.polarj.sql.error;
 import java.util.Locale;
 
 /** A MySQL error that PolarJ raises. */
-public sealed interface ErrorCode permits SqlError, PartitionError, ReplicationError, SpatialError {
+public sealed interface ErrorCode
+    permits SqlError, Deprecation, PartitionError, ReplicationError, SpatialError {
   /** The error's number, its SQLSTATE, and its message as a pattern of {@link String#format}. */
   record Definition(int code, String sqlState, String pattern) {}
 

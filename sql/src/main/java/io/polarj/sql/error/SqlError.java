@@ -350,6 +350,7 @@ public enum SqlError implements ErrorCode {
   UNKNOWN_STMT_HANDLER(1243, "HY000", "Unknown prepared statement handler (%s) given to %s"),
   WARN_DATA_TRUNCATED(1265, "01000", "Data truncated for column '%s' at row %d"),
   ILLEGAL_VALUE_FOR_TYPE(1367, "22007", "Illegal %s '%s' value found during parsing"),
+  AUTO_CONVERT(1246, "HY000", "Converting column '%s' from VARCHAR to TEXT"),
   WARN_DATA_OUT_OF_RANGE(1264, "22003", "Out of range value for column '%s' at row %d"),
   COLLATION_CHARSET_MISMATCH(1253, "42000", "COLLATION '%s' is not valid for CHARACTER SET '%s'"),
   CANT_AGGREGATE_2COLLATIONS(

@@ -28,6 +28,7 @@ import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.StatementSize;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.parse.ClientSyntax;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.parse.ast.Expression;
@@ -93,6 +94,12 @@ public final class SqlEngine {
   public static void countPlanning(Session session, String sql) {
     LexerOptions lexer = session.variables().parserOptions().lexer();
     session.statement().plansWith(StatementSize.of(sql, lexer).planningBytes());
+  }
+
+  /** Applies {@link ClientSyntax} to a statement that has been parsed. */
+  public static void checkClientSyntax(Session session, String sql) {
+    ClientSyntax.check(sql, session.interruptibleParsing())
+        .forEach(each -> session.warnings().warn(each.error(), each.arguments().toArray()));
   }
 
   /** Parses a statement that may have {@code ?} placeholders. */

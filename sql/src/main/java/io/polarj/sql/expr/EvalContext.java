@@ -1,5 +1,6 @@
 package io.polarj.sql.expr;
 
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.session.EvalSettings;
@@ -132,7 +133,7 @@ public class EvalContext {
   }
 
   /** Warns even in strict mode. While constants are folded, it throws to end the folding. */
-  public void warn(SqlError error, Object... arguments) {
+  public void warn(ErrorCode error, Object... arguments) {
     if (settings == null) {
       throw error.with(arguments);
     }

@@ -3,6 +3,7 @@ package io.polarj.sql.expr;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.value.charset.TextCodec;
 import io.polarj.sql.value.geometry.GeoJsonWriter;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.json.JsonText;
@@ -34,7 +35,8 @@ public final class JsonValues {
             case BigDecimal unsigned -> NODES.numberNode(unsigned.toBigInteger());
             case Double number -> NODES.numberNode(number);
             case byte[] bytes -> opaque(bytes, type);
-            default -> NODES.textNode(Values.toText(value));
+            default ->
+                NODES.textNode(TextCodec.of(type.collation()).toUnicode(Values.toText(value)));
           };
     };
   }

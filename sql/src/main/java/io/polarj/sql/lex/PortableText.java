@@ -1,5 +1,6 @@
 package io.polarj.sql.lex;
 
+import io.polarj.engine.schema.CharacterSet;
 import java.util.List;
 
 /**
@@ -40,11 +41,17 @@ public final class PortableText {
       return Identifiers.quote(token.text());
     }
     if (token.kind() == TokenKind.STRING
-        && token.introducer() == null
         && token.value() instanceof String value
-        && (written.startsWith("\"") || value.contains("\\"))) {
-      return "'" + value.replace("\\", "\\\\").replace("'", "''") + "'";
+        && (token.introducer() == null || token.introducer() == CharacterSet.UTF8MB4)
+        && (written.endsWith("\"") || value.contains("\\"))) {
+      return (token.introducer() == null ? "" : "_" + token.introducer().sqlName())
+          + "'"
+          + value.replace("\\", "\\\\").replace("'", "''")
+          + "'";
     }
-    return written;
+    // The parser replaces the words and operators whose meaning depends on sql_mode.
+    return token.kind() == TokenKind.WORD || token.kind() == TokenKind.OPERATOR
+        ? token.text()
+        : written;
   }
 }

@@ -20,6 +20,10 @@ public record Token(
     this(kind, text, upper, value, start, end, null);
   }
 
+  public Token withValue(Object newValue) {
+    return new Token(kind, text, upper, newValue, start, end, introducer);
+  }
+
   public boolean is(String word) {
     return kind == TokenKind.WORD && upper.equals(word);
   }

@@ -32,9 +32,13 @@ public record ProjectNode(PlanNode input, int[] from, Expr[] expressions) implem
   public Object[] project(Object[] row, Execution execution) {
     Object[] result = new Object[from.length];
     for (int i = 0; i < result.length; i++) {
-      result[i] = from[i] >= 0 ? row[from[i]] : expressions[i].eval(row, execution);
+      result[i] = field(i, row, execution);
     }
     return result;
+  }
+
+  public Object field(int index, Object[] row, Execution execution) {
+    return from[index] >= 0 ? row[from[index]] : expressions[index].eval(row, execution);
   }
 
   @Override

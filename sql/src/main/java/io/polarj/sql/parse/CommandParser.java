@@ -246,7 +246,7 @@ final class CommandParser {
     tokens.expect("FROM");
     boolean variable = tokens.peek().kind() == TokenKind.USER_VARIABLE;
     return new NamedCommand.Prepare(
-        name, variable ? userVariable() : tokens.nameOrString(), variable);
+        name, variable ? userVariable() : tokens.quotedString(), variable);
   }
 
   private NamedCommand execute() {

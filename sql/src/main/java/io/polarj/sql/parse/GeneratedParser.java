@@ -9,9 +9,11 @@ import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.lex.UnterminatedException;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.StatementHints;
 import io.polarj.sql.parse.generated.ParseException;
 import io.polarj.sql.parse.generated.SqlParserImpl;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.avatica.util.Casing;
 import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.sql.SqlNode;
@@ -70,13 +72,24 @@ final class GeneratedParser {
   }
 
   Statement statement() {
+    return statement(List::of);
+  }
+
+  /** A query or DML statement, whose plan repeats the warnings of {@link ClientSyntax}. */
+  Statement clientStatement(ParserOptions options) {
+    return statement(() -> ClientSyntax.check(sql, tokens, options));
+  }
+
+  private Statement statement(Supplier<List<StatementHints.Warning>> warnings) {
     Statement statement = parse(() -> parser.StatementEof(source.targets()));
     if (!source.targets().isEmpty()
         && !(statement instanceof Statement.Query || statement instanceof Statement.Explain)) {
       throw SqlError.MISPLACED_INTO.with();
     }
     source.statementParsed(statement);
-    return partitions.completion().apply(HintResolver.apply(statement, outline(), tokens));
+    return partitions
+        .completion()
+        .apply(HintResolver.apply(statement, outline(), tokens, warnings.get()));
   }
 
   Outline outline() {

@@ -85,12 +85,18 @@ final class HintResolver {
 
   /**
    * Returns the statement with its hints, which for a query or DML include the warnings about
-   * ignored options. {@code tokens} are those it was parsed from.
+   * ignored options and the {@code earlier} ones. {@code tokens} are those it was parsed from.
    */
-  static Statement apply(Statement statement, Outline outline, List<Token> tokens) {
+  static Statement apply(
+      Statement statement,
+      Outline outline,
+      List<Token> tokens,
+      List<StatementHints.Warning> earlier) {
     String sql = outline.text();
-    List<StatementHints.Warning> ignored =
-        statement instanceof Statement.Ddl ? List.of() : outline.checkOptions();
+    List<StatementHints.Warning> ignored = new ArrayList<>(earlier);
+    if (!(statement instanceof Statement.Ddl)) {
+      ignored.addAll(outline.checkOptions());
+    }
     if (ignored.isEmpty()
         && !sql.contains("/*+")
         && tokens.stream().noneMatch(token -> token.is("STRAIGHT_JOIN"))) {
@@ -104,7 +110,9 @@ final class HintResolver {
       case Statement.Dml dml -> new Statement.Dml(dml.node(), hints.apply(dml.node()));
       case Statement.Explain explain ->
           new Statement.Explain(
-              apply(explain.statement(), outline, tokens), explain.format(), explain.analyze());
+              apply(explain.statement(), outline, tokens, earlier),
+              explain.format(),
+              explain.analyze());
       case Statement.CreateTable create when create.rows() != null ->
           create.withRows(
               new Statement.Rows(

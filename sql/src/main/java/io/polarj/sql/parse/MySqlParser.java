@@ -9,6 +9,7 @@ import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -19,7 +20,11 @@ public final class MySqlParser {
   /** The operators and functions whose result MySQL considers a condition. */
   private static final Pattern PREDICATE =
       Pattern.compile(
-          "(?i)[<>]=?|=|<=?>|AND|X?OR|NOT|(NOT|IS|BETWEEN) .*|IN|LIKE|REGEXP(_LIKE)?|JSON_(SCHEMA_)?VALID");
+          """
+          (?ix) [<>]=? | = | <=?> | AND | X?OR | NOT | (NOT|IS|BETWEEN|MEMBER)\\ .* | IN | LIKE | REGEXP(_LIKE)?
+          | ISNULL | STRCMP | IS_(IPV.*|UUID) | JSON_((SCHEMA_)?VALID|CONTAINS(_PATH)?|OVERLAPS)
+          | MBR.* | ST_(IS.*|CONTAINS|CROSSES|DISJOINT|EQUALS|INTERSECTS|OVERLAPS|TOUCHES|WITHIN)
+          """);
 
   private MySqlParser() {}
 
@@ -46,14 +51,19 @@ public final class MySqlParser {
     return new Parsed(parser.statement(), parser.parameters(), parser.outline());
   }
 
-  /** Parses the digest of {@code original}. Syntax errors quote the original text. */
+  /** Parses the digest of a client's query or DML. Syntax errors quote the original text. */
   public static Parsed parse(DigestedStatement digest, String original, ParserOptions options) {
     try {
-      return parse(digest.text(), options);
+      return parseForClient(digest.text(), options);
     } catch (SqlException e) {
-      parse(original, options);
+      parseForClient(original, options);
       throw e;
     }
+  }
+
+  private static Parsed parseForClient(String sql, ParserOptions options) {
+    GeneratedParser parser = new GeneratedParser(sql, options);
+    return new Parsed(parser.clientStatement(options), parser.parameters(), parser.outline());
   }
 
   /** Parses an expression together with the query that evaluates it. */
@@ -83,7 +93,10 @@ public final class MySqlParser {
 
   /** Whether MySQL takes an expression for a boolean, which it requires of a CHECK. */
   public static boolean isPredicate(String expression) {
-    return parseExpression(expression) instanceof SqlCall call
-        && PREDICATE.matcher(call.getOperator().getName()).matches();
+    return switch (parseExpression(expression)) {
+      case SqlCall call -> PREDICATE.matcher(call.getOperator().getName()).matches();
+      case SqlLiteral literal -> literal.getValue() instanceof Boolean;
+      default -> false;
+    };
   }
 }

@@ -14,6 +14,7 @@ import io.polarj.sql.parse.ast.VariableResolver;
 import io.polarj.sql.parse.generated.SqlParserImplConstants;
 import io.polarj.sql.parse.generated.SqlParserImplTokenManager;
 import io.polarj.sql.value.charset.ConnectionCharsets;
+import io.polarj.sql.value.charset.TextCodec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,11 +150,40 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
     if (token.is("REAL") && modes.has(SqlMode.REAL_AS_FLOAT) && !before(1).isOperator(".")) {
       token = new Token(TokenKind.WORD, "FLOAT", "FLOAT", null, token.start(), token.end());
     }
+    if (token.introducer() != null && token.value() instanceof String text) {
+      token = withoutPlaceholders(token, text);
+    }
     options &= token.kind() == TokenKind.WORD;
     int kind = kind(token);
     Token last = tokens.get(index);
     index = Math.min(index + 1, tokens.size() - 1);
-    return new Lexed(kind, inConnectionCharset(token), last.end());
+    return new Lexed(kind, inConnectionCharset(inDefaultMode(token, kind)), last.end());
+  }
+
+  /**
+   * The grammar casts a literal to its introducer's character set, which keeps only bytes whole.
+   */
+  private static Token withoutPlaceholders(Token token, String text) {
+    TextCodec codec = TextCodec.of(token.introducer());
+    return codec.hasPlaceholder(text) ? token.withValue(codec.encode(text)) : token;
+  }
+
+  /**
+   * A table's definition keeps its expressions as text, which is later read in the default
+   * sql_mode. Returns the token that has the same meaning there. {@link #index} is already past it.
+   */
+  private Token inDefaultMode(Token token, int kind) {
+    if (kind == SqlParserImplConstants.BANG && token.is("NOT")) {
+      return new Token(TokenKind.OPERATOR, "!", "!", null, token.start(), token.end());
+    }
+    if (definition
+        && modes.has(SqlMode.NO_BACKSLASH_ESCAPES)
+        && token.value() instanceof String pattern
+        && before(2).is("LIKE")
+        && !ahead(0).is("ESCAPE")) {
+      return token.withValue(pattern.replace("\\", "\\\\"));
+    }
+    return token;
   }
 
   /** Strings in DDL, such as comments and ENUM members, stay as the client sent them. */

@@ -252,6 +252,11 @@ public final class SessionTransaction {
     return explicit || (current != null && !autocommit());
   }
 
+  /** Whether the open transaction was begun explicitly, or has done more than set savepoints. */
+  boolean hasWork() {
+    return explicit || (open() && used);
+  }
+
   /** Whether the open transaction, or else the next one, is READ ONLY. */
   public boolean readOnly() {
     return characteristics().get(Variables.TRANSACTION_READ_ONLY);
@@ -420,7 +425,9 @@ public final class SessionTransaction {
     if (current == null && autocommit() && !inSubstatement()) {
       return; // autocommit: MySQL accepts it without effect
     }
+    boolean usedBefore = used;
     Savepoint point = require().savepoint();
+    used = usedBefore;
     Allocation size = memory.allocate(SAVEPOINT_BYTES + HeapSize.of(name) + point.retainedBytes());
     int replaced = find(name);
     if (replaced >= 0) {

@@ -36,7 +36,7 @@ public final class SessionXa {
 
   public void start(Xid xid) {
     transaction.xaState().require(XaState.NONE);
-    if (transaction.open() || session.locks().tablesLocked()) {
+    if (transaction.hasWork() || session.locks().tablesLocked()) {
       throw SqlError.XAER_OUTSIDE.with();
     }
     XaBranches branches = branches();

@@ -90,6 +90,14 @@ public final class Warnings {
     }
   }
 
+  public void note(SqlException condition) {
+    if (variables.get(Variables.SQL_NOTES)) {
+      add(
+          new Entry(
+              "Note", condition.code(), condition.getMessage(), condition.sqlState(), Map.of()));
+    }
+  }
+
   public void warn(ErrorCode error, Object... arguments) {
     add("Warning", error, arguments);
   }

@@ -34,6 +34,7 @@ public final class Answers implements AutoCloseable {
   private final String database;
   private final boolean prepared;
   private final Map<String, Connection> sessions = new LinkedHashMap<>();
+  private String firstStatement;
 
   /** {@code url} must end with a slash. {@code prepared} selects the binary protocol. */
   Answers(String url, String user, String database, boolean prepared) throws SQLException {
@@ -47,11 +48,22 @@ public final class Answers implements AutoCloseable {
     }
   }
 
+  /** Sets a statement that each session runs after the driver has set it up. */
+  Answers beginningWith(String sql) {
+    firstStatement = sql;
+    return this;
+  }
+
   private Connection session(String name) throws SQLException {
     Connection known = sessions.get(name);
     if (known == null) {
       known = DriverManager.getConnection(url.formatted(database));
       sessions.put(name, known);
+      if (firstStatement != null) {
+        try (Statement statement = known.createStatement()) {
+          statement.execute(firstStatement);
+        }
+      }
     }
     return known;
   }

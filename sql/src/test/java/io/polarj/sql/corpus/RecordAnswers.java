@@ -32,7 +32,7 @@ final class RecordAnswers {
         List<String> answer = mysql.to(example);
         if (example.difference() == null && !ReferenceRules.agree(example.expected(), answer)) {
           written.addAll(lines.subList(next, example.end()));
-          ReferenceRules.withoutDeprecations(answer).forEach(line -> written.add("= " + line));
+          answer.forEach(line -> written.add("= " + line));
           next = example.end() + example.expected().size();
         }
       }

@@ -4,14 +4,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Compares an answer with MySQL's. Two differences hold throughout and need no marker: PolarJ does
- * not warn of deprecated syntax, and it has its own text for some errors.
+ * Compares an answer with MySQL's. One difference holds throughout and needs no marker: PolarJ has
+ * its own text for some errors.
  */
 public final class ReferenceRules {
-  private static final Pattern DEPRECATION =
-      Pattern.compile(
-          "warning \\d+: .*(deprecated|in a future release|alias for the character set).*");
-
   /** Errors that quote the parser, an expression or the product, or whose text is shorter here. */
   private static final Pattern OWN_TEXT =
       Pattern.compile("(error (?:1064|1175|1235|1690|314[013]|357[67]|3587|359[34]) \\w+): .*");
@@ -22,13 +18,7 @@ public final class ReferenceRules {
     return comparable(expected).equals(comparable(ofMysql));
   }
 
-  static List<String> withoutDeprecations(List<String> answer) {
-    return answer.stream().filter(DEPRECATION.asMatchPredicate().negate()).toList();
-  }
-
   private static List<String> comparable(List<String> answer) {
-    return withoutDeprecations(answer).stream()
-        .map(line -> OWN_TEXT.matcher(line).replaceFirst("$1"))
-        .toList();
+    return answer.stream().map(line -> OWN_TEXT.matcher(line).replaceFirst("$1")).toList();
   }
 }

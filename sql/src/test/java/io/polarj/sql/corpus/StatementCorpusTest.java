@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +35,10 @@ class StatementCorpusTest {
           "alter-in-place|bulk|changes|foreign-keys|full-text|online|prefixes|row-writes|transactions");
 
   private static final Pattern QUERY_FILES = Pattern.compile("aggregat|group|joins|subquer");
+
+  /** As in MySQL, the warnings about syntax come with the preparation, which has no answer here. */
+  private static final Pattern AT_PREPARATION =
+      Pattern.compile("warning (1287|1681|3719|3720|3778|3962|4079):");
 
   /** A reason for which an answer may differ from the recorded one. */
   private interface Allowance {
@@ -139,10 +144,12 @@ class StatementCorpusTest {
       int port, Allowance allowance, Path file, boolean prepared, UnaryOperator<String> normalize)
       throws Exception {
     List<String> wrong = new ArrayList<>();
+    Predicate<String> compared = line -> !prepared || !AT_PREPARATION.matcher(line).lookingAt();
     try (Answers answers = Corpus.connect(port, file, prepared)) {
       for (Example example : Example.read(Files.readAllLines(file))) {
-        List<String> answer = answers.to(example).stream().map(normalize).toList();
-        List<String> expected = example.expected().stream().map(normalize).toList();
+        List<String> answer = answers.to(example).stream().filter(compared).map(normalize).toList();
+        List<String> expected =
+            example.expected().stream().filter(compared).map(normalize).toList();
         if (!answer.equals(expected) && !allowance.allows(example.sql(), answer, expected)) {
           wrong.add(example.mismatch(file, expected, answer));
         }

@@ -24,13 +24,25 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class BindInputs {
   private final Session session;
+  private final boolean bindsCheck;
 
-  private BindInputs(Session session) {
+  private BindInputs(Session session, boolean bindsCheck) {
     this.session = session;
+    this.bindsCheck = bindsCheck;
+  }
+
+  /** For a CHECK, whose patterns must match the same rows in every sql_mode. */
+  public static BindInputs ofCheck(Session session) {
+    return new BindInputs(session, true);
+  }
+
+  /** Whether the backslash is the escape character of a pattern that names none. */
+  public boolean escapesPatterns() {
+    return bindsCheck || !sqlMode(SqlMode.NO_BACKSLASH_ESCAPES);
   }
 
   public static BindInputs of(Session session) {
-    return new BindInputs(session);
+    return new BindInputs(session, false);
   }
 
   public <T> T variable(SystemVariable<T> variable) {

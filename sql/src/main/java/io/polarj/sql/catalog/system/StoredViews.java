@@ -16,6 +16,7 @@ import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.program.ProgramOperator;
+import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Statement;
@@ -152,14 +153,25 @@ public final class StoredViews {
 
   /** The text of SHOW CREATE VIEW. */
   public static String createStatement(ViewDefinition view, String currentSchema) {
-    boolean local = view.schema().equals(currentSchema);
     return "CREATE ALGORITHM="
         + view.algorithm()
         + " DEFINER="
         + view.definer().toSql()
         + " SQL SECURITY "
         + view.security()
-        + " VIEW "
+        + definition(view, currentSchema);
+  }
+
+  /** For SHOW, which omits MySQL's own clauses under the sql_mode ANSI. */
+  public static String shownStatement(ViewDefinition view, Session session) {
+    return session.sqlMode(SqlMode.ANSI)
+        ? "CREATE" + definition(view, session.currentSchema())
+        : createStatement(view, session.currentSchema());
+  }
+
+  private static String definition(ViewDefinition view, String currentSchema) {
+    boolean local = view.schema().equals(currentSchema);
+    return " VIEW "
         + (local ? "" : Identifiers.quote(view.schema()) + ".")
         + Identifiers.quote(view.name())
         + QueryText.nameList(view.columns())

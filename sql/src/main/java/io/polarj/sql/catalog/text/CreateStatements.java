@@ -14,6 +14,8 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableOptions;
+import io.polarj.sql.metadata.variable.SqlMode;
+import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.Store;
 import io.polarj.sql.value.geometry.GeometryType;
@@ -34,8 +36,19 @@ public final class CreateStatements {
   private final Session session;
   private final ZoneId zone;
   private final NameQuoting quoting;
+  private final boolean withOptions;
 
   public CreateStatements(Catalog catalog, Session session) {
+    this(catalog, session, true);
+  }
+
+  /** For SHOW, which omits the options of tables and indexes under the sql_mode ANSI. */
+  public static CreateStatements shown(Catalog catalog, Session session) {
+    return new CreateStatements(catalog, session, !session.sqlMode(SqlMode.ANSI));
+  }
+
+  private CreateStatements(Catalog catalog, Session session, boolean withOptions) {
+    this.withOptions = withOptions;
     this.catalog = catalog;
     this.session = session;
     this.zone = session.timeZone();
@@ -78,15 +91,32 @@ public final class CreateStatements {
           "  CONSTRAINT "
               + name(check.name())
               + " CHECK "
-              + CanonicalText.of(check.condition(), table, session)
+              + CanonicalText.of(condition(check), table, session)
               + enforcement);
     }
     StringBuilder text =
         new StringBuilder("CREATE " + Store.of(table).keywords() + " ").append(name(table.name()));
-    text.append(" (\n")
-        .append(String.join(",\n", lines))
-        .append("\n) ENGINE=")
-        .append(TableOptions.engine(table));
+    text.append(" (\n").append(String.join(",\n", lines)).append("\n)");
+    if (withOptions) {
+      appendOptions(text, table, nextAutoIncrement);
+    }
+    if (Partitioning.of(table) != null) {
+      text.append('\n').append(new PartitionText(table, quoting).clause());
+    }
+    return text.toString();
+  }
+
+  /** Earlier releases took any expression for a CHECK, but a dump must have a condition. */
+  private static String condition(CheckConstraint check) {
+    return MySqlParser.isPredicate(check.condition())
+        ? check.condition()
+        : "(" + check.condition() + " <> 0)";
+  }
+
+  private void appendOptions(StringBuilder text, TableDef table, long nextAutoIncrement) {
+    Collation collation = TableOptions.collation(table, catalog);
+    text.append(' ').append(quoting.requote(TableOptions.fileHints(table)));
+    text.append("ENGINE=").append(TableOptions.engine(table));
     if (Long.compareUnsigned(nextAutoIncrement, 1) > 0) {
       text.append(" AUTO_INCREMENT=").append(Long.toUnsignedString(nextAutoIncrement));
     }
@@ -104,10 +134,6 @@ public final class CreateStatements {
         text.append(' ').append(name).append('=').append(TypeText.quote(value));
       }
     }
-    if (Partitioning.of(table) != null) {
-      text.append('\n').append(new PartitionText(table, quoting).clause());
-    }
-    return text.toString();
   }
 
   private String columnLine(TableDef table, ColumnDef column, Collation tableCollation) {
@@ -198,14 +224,16 @@ public final class CreateStatements {
       }
       line.append(part.descending() ? " DESC" : "");
     }
-    IndexOptions options = index.options();
+    IndexOptions options = withOptions ? index.options() : IndexOptions.DEFAULT;
     line.append(options.usingBtree() ? ") USING BTREE" : ")");
     if (!options.comment().isEmpty()) {
       line.append(" COMMENT ").append(TypeText.quote(options.comment()));
     }
     line.append(options.visible() ? "" : " /*!80000 INVISIBLE */");
     return line.append(
-            options.words().ngram() ? " /*!50100 WITH PARSER " + name("ngram") + " */ " : "")
+            index.options().words().ngram()
+                ? " /*!50100 WITH PARSER " + name("ngram") + " */ "
+                : "")
         .toString();
   }
 

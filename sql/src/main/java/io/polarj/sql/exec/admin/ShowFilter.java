@@ -5,6 +5,7 @@ import io.polarj.sql.exec.PreparedPlan;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.metadata.variable.CharsetVariables;
+import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.parse.ast.Show;
 import io.polarj.sql.session.Session;
@@ -34,7 +35,7 @@ final class ShowFilter {
   static Predicate<Object[]> of(
       Show show, ShowTable table, SqlEngine engine, Session session, Object[] parameters) {
     if (show.like() != null) {
-      Pattern pattern = like(show.like());
+      Pattern pattern = like(escaped(show.like(), session));
       table.filteredBy(show.like());
       int column = table.patternColumn();
       return row -> row[column] != null && pattern.matcher(row[column].toString()).matches();
@@ -72,14 +73,22 @@ final class ShowFilter {
   static List<NameCondition> conditionsOn(
       String column, Show show, Session session, Object[] parameters) {
     if (show.like() != null) {
-      return List.of(new NameCondition(0, Collations.SYSTEM, true, List.of(show.like())));
+      return List.of(
+          new NameCondition(0, Collations.SYSTEM, true, List.of(escaped(show.like(), session))));
     }
     List<NameCondition> found = new ArrayList<>();
     if (show.where() != null && show.where().query().node() instanceof SqlSelect query) {
       Collation collation = session.variable(CharsetVariables.COLLATION_CONNECTION);
       collect(query.getSelectList().getFirst(), column, collation, parameters, found);
     }
+    // A condition takes the backslash for an escape character.
+    found.removeIf(condition -> condition.like() && session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES));
     return found;
+  }
+
+  /** The same pattern with the backslash as its escape character. */
+  private static String escaped(String pattern, Session session) {
+    return session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES) ? pattern.replace("\\", "\\\\") : pattern;
   }
 
   private static void collect(

@@ -142,7 +142,7 @@ public final class ShowStatement {
         .longText("Create Table")
         .row(
             table.name(),
-            new CreateStatements(catalog, session).createTable(table, nextAutoIncrement(table)));
+            CreateStatements.shown(catalog, session).createTable(table, nextAutoIncrement(table)));
   }
 
   private ViewDefinition view() {
@@ -171,8 +171,7 @@ public final class ShowStatement {
         .text("character_set_client", "collation_connection")
         .row(
             view.name(),
-            NameQuoting.of(session)
-                .requote(StoredViews.createStatement(view, session.currentSchema())),
+            NameQuoting.of(session).requote(StoredViews.shownStatement(view, session)),
             view.clientCharset(),
             view.collation());
   }

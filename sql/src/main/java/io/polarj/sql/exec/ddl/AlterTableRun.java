@@ -103,6 +103,7 @@ final class AlterTableRun {
           }
         },
         waitSeconds);
+    DuplicateIndexes.afterDefining(partitions.definition(), session);
     SpatialIndexWarnings.afterDefining(partitions.definition(), session);
     return affectedRows;
   }

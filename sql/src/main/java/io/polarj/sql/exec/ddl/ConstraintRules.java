@@ -14,6 +14,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.error.Deprecation;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.Variables;
@@ -191,6 +192,9 @@ record ConstraintRules(Catalog catalog, Store store, Session session, Defaults e
               ? SqlError.FK_NO_UNIQUE_INDEX_PARENT
               : SqlError.FK_NO_INDEX_PARENT;
       throw error.with(key.name(), parent.name());
+    }
+    if (added && !isUniqueKey(parent, columns)) {
+      session.warnings().warn(Deprecation.NON_STANDARD_KEY, key.name());
     }
   }
 

@@ -251,6 +251,7 @@ public final class DdlExecutor {
             () ->
                 new ReplicaEffects(store.tables(session).catalog(), session).ofCreation(definition),
             () -> store.tables(session).createTable(stamped, waitSeconds));
+    DuplicateIndexes.afterDefining(definition, session);
     SpatialIndexWarnings.afterDefining(definition, session);
   }
 

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class DefinitionPlaceholders {
+  private final List<CheckConstraint> checks = new ArrayList<>();
   private @Nullable SqlException atPreparation;
   private @Nullable SqlException atExecution;
 
@@ -87,8 +88,14 @@ public final class DefinitionPlaceholders {
     }
   }
 
+  /** Also refuses a CHECK that is not a condition, which MySQL reports before a placeholder. */
   void checkExecution() {
     checkPreparation();
+    for (CheckConstraint check : checks) {
+      if (!MySqlParser.isPredicate(check.condition())) {
+        throw SqlError.CHECK_NOT_BOOLEAN.with(check.name());
+      }
+    }
     if (atExecution != null) {
       throw atExecution;
     }
@@ -112,12 +119,8 @@ public final class DefinitionPlaceholders {
   }
 
   private void inCheck(CheckConstraint check) {
-    refuseExecution(
-        check.condition(),
-        () ->
-            MySqlParser.isPredicate(check.condition())
-                ? SqlError.CHECK_DISALLOWED.with(check.name())
-                : SqlError.CHECK_NOT_BOOLEAN.with(check.name()));
+    refuseExecution(check.condition(), () -> SqlError.CHECK_DISALLOWED.with(check.name()));
+    checks.add(check);
   }
 
   private void inPartitions(PartitionAction action) {

@@ -51,9 +51,11 @@ final class EngineOption {
     if (IndexStructure.ofEngine(engine).engineName().equalsIgnoreCase(engine)) {
       return;
     }
-    if (session.sqlMode(SqlMode.NO_ENGINE_SUBSTITUTION)
-        && !SUBSTITUTED.contains(engine.toUpperCase(Locale.ROOT))) {
-      throw SqlError.UNKNOWN_STORAGE_ENGINE.with(engine);
+    if (!SUBSTITUTED.contains(engine.toUpperCase(Locale.ROOT))) {
+      if (session.sqlMode(SqlMode.NO_ENGINE_SUBSTITUTION)) {
+        throw SqlError.UNKNOWN_STORAGE_ENGINE.with(engine);
+      }
+      session.warnings().warn(SqlError.UNKNOWN_STORAGE_ENGINE, engine);
     }
     session.warnings().warn(SqlError.USING_OTHER_ENGINE, table.name());
   }

@@ -41,6 +41,7 @@ final class StringColumns {
     boolean sized =
         (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.BLOB) && type.length() > 0;
     type = sized ? smallestText(type.length(), collation) : MySqlTypes.collated(type, collation);
+    type = textIfTooLong(column, type, session);
     checkMembers(column.name(), type, session);
     Long srid = GeometryType.srid(type);
     if (srid != null && !ReferenceSystems.isKnown(srid.intValue())) {
@@ -48,6 +49,19 @@ final class StringColumns {
       session.warnings().warn(SpatialError.SRS_NOT_FOUND, srid);
     }
     return column.withType(type.withCoercibility(Coercibility.IMPLICIT));
+  }
+
+  /** Outside strict mode, a VARCHAR that no row can hold becomes TEXT. */
+  private static ColumnType textIfTooLong(ColumnDef column, ColumnType type, Session session) {
+    if (type.kind() != TypeKind.VARCHAR
+        || session.strictMode()
+        || column.defaultSql() != null
+        || (long) type.length() * type.collation().characterSet().maxBytes()
+            <= MySqlTypes.length(ColumnType.of(TypeKind.TEXT))) {
+      return type;
+    }
+    session.warnings().note(SqlError.AUTO_CONVERT, column.name());
+    return smallestText(type.length(), type.collation());
   }
 
   /**

@@ -22,6 +22,7 @@ final class InsertRun implements AutoCloseable {
   private final TableDef def;
   private final TableWriter writer;
   private final NewRow newRow;
+  private final RowChange onDuplicate;
   private final TableWriter.ConflictHandler onConflict;
   private final Execution execution;
   private final Session session;
@@ -46,6 +47,7 @@ final class InsertRun implements AutoCloseable {
     this.autoIncrement = def.autoIncrementColumn();
     boolean several = rowsExpected != 1;
     // Outside strict mode, only a single row of VALUES fails for a NULL.
+    onDuplicate = target.onDuplicate() == null ? null : target.onDuplicate().onDuplicateKey();
     newRow =
         new NewRow(
             target, writer, execution, target.ignore() || (several && !session.strictMode()));
@@ -196,11 +198,10 @@ final class InsertRun implements AutoCloseable {
     System.arraycopy(extraFields.toArray(), 0, both, row.length * 2, extraFields.size());
     System.arraycopy(row, 0, both, row.length, row.length);
     boolean adjusts = adjustsOnConflict();
-    Object[] assigned = target.onDuplicate().convertedValues(both, execution, records, adjusts);
-    boolean writes = target.onDuplicate().set(assigned, changed);
+    Object[] assigned = onDuplicate.convertedValues(both, execution, records, adjusts);
+    boolean writes = onDuplicate.set(assigned, changed);
     boolean changedBySet = !Arrays.deepEquals(existing.toArray(), changed);
-    if (writes
-        && target.onDuplicate().writeAdjusting(writer, existing, changed, session, adjusts)) {
+    if (writes && onDuplicate.writeAdjusting(writer, existing, changed, session, adjusts)) {
       countStored(2);
     } else if ((changedBySet || session.counters().countsFoundRows())
         && Arrays.deepEquals(existing.toArray(), changed)) {

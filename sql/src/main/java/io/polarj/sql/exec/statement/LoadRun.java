@@ -11,6 +11,7 @@ import io.polarj.sql.exec.load.FieldReader;
 import io.polarj.sql.exec.load.LineEndCheck;
 import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.convert.StoreConversion;
+import io.polarj.sql.expr.convert.TypedValue;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.ast.LoadData;
@@ -263,7 +264,9 @@ final class LoadRun {
     if (rowNumber == 1 && text.startsWith("\ufeff") && type != null && MySqlTypes.isString(type)) {
       session.warnings().warn(SqlError.BYTE_ORDER_MARK, destination.name());
     }
-    return text;
+    return codec.hasPlaceholder(text)
+        ? new TypedValue(text, MySqlTypes.string(text.length(), charset.defaultCollation()), false)
+        : text;
   }
 
   private void report(SqlError error, Object... arguments) {

@@ -33,13 +33,17 @@ record QueryPlan(
 
   @Override
   public void run(Execution execution, ResultSink client) {
+    send(node, execution, LocalTimes.of(columns, execution.session(), client));
+  }
+
+  /** Sends the rows of {@link #node} or of its input, with TIMESTAMP values in UTC. */
+  void send(PlanNode source, Execution execution, ResultSink sink) {
     Session session = execution.session();
     if (!session.variable(Variables.SQL_BIG_SELECTS)
         && largestEstimate(node) > session.variable(Variables.MAX_JOIN_SIZE)) {
       throw SqlError.TOO_BIG_SELECT.with();
     }
-    ResultSink sink = LocalTimes.of(columns, execution.session(), client);
-    try (RowSource rows = node.open(execution)) {
+    try (RowSource rows = source.open(execution)) {
       // Fetch the first row before sending the columns, so that most errors reach the client
       // instead of a result set and not in the middle of one.
       Object[] row = rows.next();

@@ -197,7 +197,7 @@ public final class StatementPlanner {
     }
     return query.targets().getFirst() instanceof OutputFile file
         ? new IntoFilePlan(plan, file)
-        : new IntoVariablesPlan(plan, query.targets());
+        : IntoVariablesPlan.of(plan, query.targets());
   }
 
   private static Expr expression(RexNode node, PlanContext context) {
@@ -240,7 +240,7 @@ public final class StatementPlanner {
             defaults,
             insert.onDuplicate().isEmpty()
                 ? null
-                : change(def, 0, insert.onDuplicate(), defaults, context).onDuplicateKey());
+                : change(def, 0, insert.onDuplicate(), defaults, context));
     List<Expr[]> rows = null;
     PlanNode source = null;
     List<ColumnType> types = null;

@@ -37,7 +37,7 @@ public record RowChecks(List<Check> checks) {
                             binder.bindCondition(
                                 MySqlParser.parseExpression(check.condition() + " IS NOT FALSE"),
                                 table,
-                                BindInputs.of(session)))))
+                                BindInputs.ofCheck(session)))))
             .toList());
   }
 

@@ -10,6 +10,7 @@ import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.Comparison;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
@@ -23,6 +24,7 @@ import io.polarj.sql.value.charset.TextCodec;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.json.JsonText;
 import io.polarj.sql.value.temporal.DateFields;
+import io.polarj.sql.value.temporal.OddDelimiter;
 import io.polarj.sql.value.temporal.TemporalParser;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
@@ -34,12 +36,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Converts values to what a column stores, with MySQL's errors and warnings. Stateless. */
 public final class StoreConversion {
+  private static final Pattern TIME_FIELDS = Pattern.compile("-?(\\d++ )?[\\d:]++(\\.\\d*+)?");
+
   private final ColumnDef column;
   private final ColumnType type;
   private final EvalSettings session;
@@ -281,7 +287,10 @@ public final class StoreConversion {
     return fits
         ? bits.longValue()
         : failed(
-            SqlError.DATA_TOO_LONG, -1L >>> (Long.SIZE - type.length()), column.name(), rowNumber);
+            session.strictMode() ? SqlError.DATA_TOO_LONG : SqlError.WARN_DATA_OUT_OF_RANGE,
+            -1L >>> (Long.SIZE - type.length()),
+            column.name(),
+            rowNumber);
   }
 
   private Object decimal(Object value) {
@@ -348,11 +357,18 @@ public final class StoreConversion {
   private String validText(Object value) {
     TextCodec codec = TextCodec.of(type.collation());
     String text = decoded(value);
-    int invalid = codec.firstInvalid(text);
-    if (invalid < 0) {
-      return text;
-    }
     TextCodec from = value instanceof byte[] ? codec : TextCodec.of(source);
+    if (from == codec && codec.hasPlaceholder(text)) {
+      effects
+          .get()
+          .services()
+          .engine()
+          .requireFormat(FormatLevel.V0_6, "storing a character that Unicode lacks");
+    }
+    int invalid = codec.firstLost(text, from);
+    if (invalid < 0) {
+      return from == codec ? text : from.toUnicode(text);
+    }
     failed(
         SqlError.TRUNCATED_WRONG_VALUE_FOR_FIELD,
         null,
@@ -360,7 +376,7 @@ public final class StoreConversion {
         from.describe(text.substring(invalid)),
         column.name(),
         rowNumber);
-    return from.equals(codec) ? text.substring(0, invalid) : codec.replaceInvalid(text);
+    return from == codec ? text.substring(0, invalid) : codec.convert(text, from);
   }
 
   /** Strips trailing spaces from a CHAR, and allows those beyond a VARCHAR's length to be cut. */
@@ -427,26 +443,49 @@ public final class StoreConversion {
         : failed(SqlError.WARN_DATA_TRUNCATED, match.value(), column.name(), rowNumber);
   }
 
-  /** An invalid date or time is an error, or becomes the type's zero value with a warning. */
-  private Object invalidTemporal(String what, Object value, Object nearest) {
-    String message =
-        "Incorrect "
-            + what
-            + " value: '"
-            + Values.toText(value)
-            + "' for column '"
-            + column.name()
-            + "' at row "
-            + rowNumber;
+  /** An invalid date or time is an error, or becomes {@code nearest} with the warning. */
+  private Object invalidTemporal(SqlError warning, Object value, Object nearest) {
     if (strict) {
-      throw new io.polarj.sql.error.SqlException(SqlError.WRONG_VALUE, message);
+      throw incorrectTemporal(value);
     }
-    effects.get().warnings().warn(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
-    return nearest;
+    return failed(warning, nearest, column.name(), rowNumber);
+  }
+
+  private SqlException incorrectTemporal(Object value) {
+    String what =
+        type.kind() == TypeKind.DATE ? "date" : type.kind() == TypeKind.TIME ? "time" : "datetime";
+    return new SqlException(
+        SqlError.WRONG_VALUE,
+        "Incorrect %s value: '%.128s' for column '%s' at row %s"
+            .formatted(what, Values.toText(value), column.name(), rowNumber));
+  }
+
+  /** Reports the time of day that a DATE drops, or the date that a TIME drops. */
+  private void noteDroppedPart(Object value) {
+    if (!strict) {
+      effects.get().warnings().note(SqlError.WARN_DATA_TRUNCATED, column.name(), rowNumber);
+    } else {
+      effects.get().warnings().note(incorrectTemporal(value));
+    }
+  }
+
+  private void checkDelimiters(Object value, boolean hasDate) {
+    OddDelimiter delimiter = TemporalConversion.oddDelimiter(value, hasDate);
+    if (delimiter != null) {
+      effects.get().warnings().warn(delimiter.warning(), delimiter.arguments(rowNumber));
+    }
+  }
+
+  /** A malformed date counts as truncated, and one that sql_mode forbids as out of range. */
+  private SqlError warningForInvalidDate(Object value) {
+    boolean wellFormed =
+        Values.isString(value)
+            ? TemporalParser.date(Values.toText(value)) != null
+            : TemporalConversion.parseDate(value, session) != null;
+    return wellFormed ? SqlError.WARN_DATA_OUT_OF_RANGE : SqlError.WARN_DATA_TRUNCATED;
   }
 
   private Object temporal(Object value) {
-    String what = type.kind() == TypeKind.DATE ? "date" : "datetime";
     TemporalParser.ParsedDate parsed = TemporalConversion.parseDate(value, session);
     if (parsed == null
         || !TemporalConversion.isAllowed(parsed.fields(), session)
@@ -454,15 +493,16 @@ public final class StoreConversion {
         || (type.kind() == TypeKind.TIMESTAMP
             && !parsed.fields().isCalendarDate()
             && !parsed.fields().equals(DateFields.ZERO))) {
-      return invalidTemporal(what, value, zero());
+      return invalidTemporal(warningForInvalidDate(value), value, zero());
     }
+    checkDelimiters(value, true);
     if (parsed.truncated()) {
-      invalidTemporal(what, value, null);
+      invalidTemporal(SqlError.WARN_DATA_TRUNCATED, value, null);
     }
     LocalDateTime given = parsed.fields().toValue();
     if (type.kind() == TypeKind.TIMESTAMP && !given.equals(Temporals.ZERO)) {
       if (session.timeZone().getRules().getValidOffsets(given).isEmpty()) {
-        invalidTemporal(what, value, null);
+        invalidTemporal(SqlError.WARN_DATA_TRUNCATED, value, null);
       }
       return timestamp(
           Temporals.utc(given, parsed.offset() == null ? session.timeZone() : parsed.offset()),
@@ -470,12 +510,18 @@ public final class StoreConversion {
     }
     LocalDateTime time = (LocalDateTime) TemporalConversion.rounded(given, type.scale(), session);
     if (time.getYear() > 9999 || (time.equals(Temporals.ZERO) && !parsed.fields().isZeroDate())) {
-      return invalidTemporal(what, value, zero());
+      return invalidTemporal(SqlError.WARN_DATA_OUT_OF_RANGE, value, zero());
     }
     if (PartialDates.isPartial(time.toLocalDate())) {
       requireFormat(parsed.fields(), effects.get());
     }
-    return type.kind() == TypeKind.DATE ? time.toLocalDate() : time;
+    if (type.kind() != TypeKind.DATE) {
+      return time;
+    }
+    if (!parsed.truncated() && !time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
+      noteDroppedPart(value);
+    }
+    return time.toLocalDate();
   }
 
   /** Throws unless the database's format level can store this date, which the calendar lacks. */
@@ -497,20 +543,34 @@ public final class StoreConversion {
     LocalDateTime scaled = (LocalDateTime) TemporalConversion.rounded(utc, type.scale(), session);
     long second = scaled.toEpochSecond(ZoneOffset.UTC);
     return second < 1 || second > 0x7fffffffL
-        ? invalidTemporal("datetime", value, Temporals.ZERO)
+        ? invalidTemporal(SqlError.WARN_DATA_OUT_OF_RANGE, value, Temporals.ZERO)
         : scaled;
   }
 
   private Object time(Object value) {
     TemporalParser.ParsedTime parsed = TemporalConversion.parseTime(value, session);
     if (parsed == null) {
-      return invalidTemporal("time", value, Duration.ZERO);
+      boolean wellFormed =
+          value instanceof Number || TIME_FIELDS.matcher(Values.toText(value)).matches();
+      return invalidTemporal(
+          wellFormed ? SqlError.WARN_DATA_OUT_OF_RANGE : SqlError.WARN_DATA_TRUNCATED,
+          value,
+          Duration.ZERO);
     }
     Object time =
         TemporalConversion.rounded(Temporals.clamp(parsed.value()), type.scale(), session);
     if (!Temporals.inRange(parsed.value())) {
-      return strict ? invalidTemporal("time", value, time) : outOfRange(time);
+      return invalidTemporal(SqlError.WARN_DATA_OUT_OF_RANGE, value, time);
     }
-    return parsed.truncated() ? invalidTemporal("time", value, time) : time;
+    if (parsed.date() != null || !parsed.truncated()) {
+      checkDelimiters(value, parsed.date() != null);
+    }
+    if (parsed.truncated()) {
+      return invalidTemporal(SqlError.WARN_DATA_TRUNCATED, value, time);
+    }
+    if (parsed.date() != null && Values.isString(value)) {
+      noteDroppedPart(value);
+    }
+    return time;
   }
 }

@@ -56,8 +56,10 @@ public final class StringConversion {
       return toBytes(source);
     }
     CharacterSet to = target.characterSet();
+    TextCodec from = TextCodec.of(source.collation());
+    CharacterSet own = source.collation().characterSet();
     if (MySqlTypes.isText(source.kind())
-        && (to == CharacterSet.UTF8MB4 || to == source.collation().characterSet())) {
+        && (to == own || (to == CharacterSet.UTF8MB4 && own.isUnicode()))) {
       return Coercion.STRING.from(source);
     }
     TextCodec codec = TextCodec.of(to);
@@ -65,8 +67,10 @@ public final class StringConversion {
         .from(source)
         .andThen((value, context) -> {
           String text =
-              value instanceof byte[] bytes ? codec.reinterpret(bytes) : Values.toText(value);
-          if (codec.firstInvalid(text) < 0) {
+              value instanceof byte[] bytes
+                  ? codec.reinterpret(bytes)
+                  : from.toUnicode(Values.toText(value));
+          if (codec.firstLost(text, value instanceof byte[] ? codec : from) < 0) {
             return text;
           }
           throw value instanceof byte[]
@@ -75,7 +79,10 @@ public final class StringConversion {
         });
   }
 
-  /** CAST and CONVERT: a missing character becomes a question mark, and invalid bytes give NULL. */
+  /**
+   * CAST and CONVERT: a missing character becomes a question mark. Invalid bytes give NULL in
+   * strict mode, and otherwise end the text.
+   */
   static Converter explicit(ColumnType source, Collation target) {
     if (target == Collation.BINARY) {
       return toBytes(source);
@@ -85,7 +92,7 @@ public final class StringConversion {
         .from(source)
         .andThen((value, context) -> {
           if (!(value instanceof byte[] bytes)) {
-            return codec.replaceInvalid(Values.toText(value));
+            return codec.convert(Values.toText(value), TextCodec.of(source.collation()));
           }
           String text = codec.reinterpret(bytes);
           if (codec.firstInvalid(text) < 0) {
@@ -95,7 +102,7 @@ public final class StringConversion {
               SqlError.INVALID_CHARACTER_STRING,
               target.characterSet().sqlName(),
               codec.invalidBytes(text));
-          return null;
+          return context.settings().strictMode() ? null : codec.validPrefix(bytes);
         });
   }
 }

@@ -8,6 +8,7 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.value.temporal.DateFields;
+import io.polarj.sql.value.temporal.OddDelimiter;
 import io.polarj.sql.value.temporal.TemporalParser;
 import io.polarj.sql.value.temporal.TemporalParser.ParsedDate;
 import io.polarj.sql.value.temporal.TemporalParser.ParsedTime;
@@ -116,6 +117,7 @@ public final class TemporalConversion {
       warnInvalid(value, context);
       return null;
     }
+    warn(oddDelimiter(value, true), context);
     if (parsed.truncated()) {
       context.warnOrThrow(
           SqlError.TRUNCATED_WRONG_VALUE,
@@ -123,6 +125,21 @@ public final class TemporalConversion {
           Values.toText(value));
     }
     return parsed.fields();
+  }
+
+  /** Takes a value that has been read as a date or a time. Null if there is nothing to report. */
+  static OddDelimiter oddDelimiter(Object value, boolean hasDate) {
+    if (!Values.isString(value)) {
+      return null;
+    }
+    String text = Values.toText(value);
+    return hasDate ? OddDelimiter.inDate(text) : OddDelimiter.inTime(text);
+  }
+
+  private static void warn(OddDelimiter delimiter, EvalContext context) {
+    if (delimiter != null) {
+      context.warn(delimiter.warning(), delimiter.arguments(1));
+    }
   }
 
   /** A date to compute with. Days past the end of its month count into the next month. */
@@ -158,6 +175,9 @@ public final class TemporalConversion {
   public static Duration time(Object value, EvalContext context) {
     ParsedTime parsed = parseTime(value, context.settings());
     boolean valid = parsed != null && Temporals.inRange(parsed.value());
+    if (valid && (parsed.date() != null || !parsed.truncated())) {
+      warn(oddDelimiter(value, parsed.date() != null), context);
+    }
     if (!valid || parsed.truncated()) {
       context.warnOrThrow(SqlError.TRUNCATED_WRONG_VALUE, "time", Values.toText(value));
     }

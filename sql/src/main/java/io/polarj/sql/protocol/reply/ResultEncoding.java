@@ -44,7 +44,8 @@ public record ResultEncoding(CharacterSet results) {
   }
 
   /** Returns the row with its text encoded. Text arrives as strings or as stored UTF-8. */
-  public Object[] row(List<ResultColumn> columns, Object[] values) {
+  public Object[] row(List<ResultColumn> columns, Object[] row) {
+    Object[] values = withoutPlaceholders(columns, row);
     if (results == CharacterSet.UTF8MB4) {
       return values;
     }
@@ -66,5 +67,23 @@ public record ResultEncoding(CharacterSet results) {
       }
     }
     return encoded;
+  }
+
+  /** A character that Unicode lacks reaches the client only in its own character set. */
+  private Object[] withoutPlaceholders(List<ResultColumn> columns, Object[] row) {
+    Object[] values = row;
+    for (int i = 0; i < row.length && results != null && results != CharacterSet.BINARY; i++) {
+      CharacterSet own = columns.get(i).type().collation().characterSet();
+      if (own == results || own == CharacterSet.BINARY || own.isUnicode()) {
+        continue;
+      }
+      Object value =
+          row[i] instanceof byte[] utf8 ? new String(utf8, StandardCharsets.UTF_8) : row[i];
+      if (value instanceof String text && TextCodec.of(own).hasPlaceholder(text)) {
+        values = values == row ? row.clone() : values;
+        values[i] = TextCodec.of(own).toUnicode(text);
+      }
+    }
+    return values;
   }
 }

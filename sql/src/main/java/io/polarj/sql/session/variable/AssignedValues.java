@@ -1,8 +1,11 @@
 package io.polarj.sql.session.variable;
 
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.error.Deprecation;
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privilege;
+import io.polarj.sql.metadata.variable.DeprecatedVariables;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -47,6 +50,7 @@ record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
   private <T> T value(
       SystemVariable<T> variable, Object given, VariableValues current, VariableValues defaults) {
     if (VariableAssignments.DEFAULT.equals(given)) {
+      DeprecatedVariables.checkAssignment(variable, defaults.get(variable), this::deprecated);
       return defaults.get(variable);
     }
     Object complete =
@@ -56,6 +60,7 @@ record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
                 .type()
                 .resolve(variable.name(), given, current.get(variable), defaults.get(variable));
     T value = variable.parse(complete, () -> clamped(variable, given));
+    DeprecatedVariables.checkAssignment(variable, value, this::deprecated);
     if (!Objects.equals(value, variable.initial())) {
       checkEffect(variable, value);
     }
@@ -87,7 +92,11 @@ record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
     warn(SqlError.TRUNCATED_WRONG_VALUE, variable, given);
   }
 
-  private void warn(SqlError error, Object... arguments) {
+  private void deprecated(Deprecation warning, String... arguments) {
+    warn(warning, (Object[]) arguments);
+  }
+
+  private void warn(ErrorCode error, Object... arguments) {
     warnings.accept(Warnings.Entry.warning(error.with(arguments)));
   }
 

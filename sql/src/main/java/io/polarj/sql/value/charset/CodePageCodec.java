@@ -20,6 +20,12 @@ final class CodePageCodec extends TextCodec {
   private static final int BMP_SIZE = 0x10000;
   private static final int ASCII = 0x80;
 
+  /** Added to a code of one or two bytes, it gives the code's placeholder. */
+  private static final int SHORT_CODES = 0x100000;
+
+  /** The same for the last two bytes of a code of three bytes, whose first is always 0x8F. */
+  private static final int LONG_CODES = 0xf0000;
+
   private final Charset charset;
 
   /** The big-endian code of each non-ASCII character of the BMP; 0 if there is none. */
@@ -59,6 +65,44 @@ final class CodePageCodec extends TextCodec {
   }
 
   @Override
+  boolean isPlaceholder(int codePoint) {
+    if (codePoint < LONG_CODES || characterSet == CharacterSet.GB18030) {
+      return false;
+    }
+    byte[] bytes = bytesOfPlaceholder(codePoint);
+    boolean wellFormed =
+        bytes.length == 1
+            ? characterSet.maxBytes() == 1 && characterSet != CharacterSet.ASCII
+            : sequenceLength(bytes, 0) == bytes.length;
+    return wellFormed && bytes[0] < 0 && !characters.containsKey(code(bytes, 0, bytes.length));
+  }
+
+  private static byte[] bytesOfPlaceholder(int codePoint) {
+    byte high = (byte) (codePoint >> 8);
+    byte low = (byte) codePoint;
+    if (codePoint < SHORT_CODES) {
+      return new byte[] {(byte) 0x8f, high, low};
+    }
+    return high == 0 ? new byte[] {low} : new byte[] {high, low};
+  }
+
+  /** A code can repeat the character of another code, as many in cp932 do. */
+  @Override
+  public String toUnicode(String text) {
+    if (!hasPlaceholder(text)) {
+      return text;
+    }
+    StringBuilder converted = new StringBuilder(text.length());
+    text.codePoints().forEach(c -> converted.appendCodePoint(isPlaceholder(c) ? equivalent(c) : c));
+    return converted.toString();
+  }
+
+  private int equivalent(int placeholder) {
+    String decoded = new String(bytesOfPlaceholder(placeholder), charset);
+    return decoded.length() == 1 && contains(decoded.charAt(0)) ? decoded.charAt(0) : '?';
+  }
+
+  @Override
   public byte[] encode(String text) {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     if (utf8.length == text.length() && firstInvalid(text) < 0) {
@@ -72,6 +116,8 @@ final class CodePageCodec extends TextCodec {
   private void encode(int codePoint, ByteArrayOutputStream out) {
     if (codePoint < ASCII || isRawByte(codePoint)) {
       out.write(codePoint);
+    } else if (isPlaceholder(codePoint)) {
+      out.writeBytes(bytesOfPlaceholder(codePoint));
     } else if (!contains(codePoint)) {
       out.write('?');
     } else if (codePoint >= BMP_SIZE) {
@@ -107,8 +153,11 @@ final class CodePageCodec extends TextCodec {
       text.append((char) character);
       return;
     }
-    int codePoint = length == 4 ? new String(bytes, at, length, charset).codePointAt(0) : 0;
-    if (codePoint >= BMP_SIZE) {
+    int codePoint =
+        length == 4
+            ? new String(bytes, at, length, charset).codePointAt(0)
+            : (length == 3 ? LONG_CODES : SHORT_CODES) + (code(bytes, at, length) & 0xffff);
+    if (length == 4 ? codePoint >= BMP_SIZE : isPlaceholder(codePoint)) {
       text.appendCodePoint(codePoint);
       return;
     }

@@ -31,6 +31,6 @@ public record ConnectionCharsets(CharacterSet client, CharacterSet connection) {
     }
     return client == CharacterSet.BINARY || connection == CharacterSet.BINARY
         ? codec.reinterpret(bytes(text))
-        : codec.replaceInvalid(text);
+        : codec.convert(text, TextCodec.of(client));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 
 /**
  * Converts between strings and the bytes of a character set. Thread-safe.
@@ -15,6 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Decoding is lossless, because a statement may carry binary data in a string literal. A byte
  * that belongs to no character becomes a <em>raw byte</em>, the lone surrogate U+DC00 plus its
  * value, and encoding restores it. Text columns refuse raw bytes.
+ *
+ * <p>A well-formed code without a Unicode character of its own, such as a vendor's extension of
+ * sjis, becomes a <em>placeholder</em>. That is a private-use character, which stands for the code
+ * only in text of this character set. Rows store it, so the mapping must not change.
  */
 public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
   private static final char RAW_BYTE = '\udc00';
@@ -45,6 +50,39 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
 
   /** Whether the character set has this character. */
   public abstract boolean contains(int codePoint);
+
+  /** Whether the code point stands for a code of this character set that Unicode lacks. */
+  boolean isPlaceholder(int codePoint) {
+    return false;
+  }
+
+  /** Whether text of this character set has a placeholder. */
+  public final boolean hasPlaceholder(String text) {
+    return !characterSet.isUnicode() && indexOf(text, this::isPlaceholder) >= 0;
+  }
+
+  /** Replaces each placeholder with an equivalent character, or else with a question mark. */
+  public String toUnicode(String text) {
+    return text;
+  }
+
+  /** Converts text of another character set. A missing character becomes a question mark. */
+  public final String convert(String text, TextCodec from) {
+    return from == this ? replaceInvalid(text) : replace(from.toUnicode(text), c -> !contains(c));
+  }
+
+  /** The index of the first character that {@link #convert} would lose, or -1. */
+  public final int firstLost(String text, TextCodec from) {
+    if (from == this) {
+      return firstInvalid(text);
+    }
+    return indexOf(
+        text,
+        c ->
+            from.isPlaceholder(c)
+                ? convert(Character.toString(c), from).equals("?")
+                : !contains(c));
+  }
 
   /** Encodes text; characters outside the character set become question marks. */
   public abstract byte[] encode(String text);
@@ -80,10 +118,19 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
 
   /** The index of the first raw byte or character outside the character set, or -1. */
   public final int firstInvalid(String text) {
+    return indexOf(text, this::isInvalid);
+  }
+
+  private boolean isInvalid(int codePoint) {
+    return !contains(codePoint) && !isPlaceholder(codePoint);
+  }
+
+  /** Tests only the characters outside ASCII. */
+  private static int indexOf(String text, IntPredicate test) {
     for (int i = asciiPrefixLength(text); i < text.length(); i++) {
       if (text.charAt(i) >= 0x80) {
         int codePoint = text.codePointAt(i);
-        if (!contains(codePoint)) {
+        if (test.test(codePoint)) {
           return i;
         }
         i += Character.charCount(codePoint) - 1;
@@ -105,11 +152,15 @@ public abstract sealed class TextCodec permits UnicodeCodec, CodePageCodec {
 
   /** Replaces raw bytes and characters outside the character set with question marks. */
   public final String replaceInvalid(String text) {
-    if (firstInvalid(text) < 0) {
+    return replace(text, this::isInvalid);
+  }
+
+  private static String replace(String text, IntPredicate invalid) {
+    if (indexOf(text, invalid) < 0) {
       return text;
     }
     StringBuilder valid = new StringBuilder(text.length());
-    text.codePoints().forEach(c -> valid.appendCodePoint(contains(c) ? c : '?'));
+    text.codePoints().forEach(c -> valid.appendCodePoint(invalid.test(c) ? '?' : c));
     return valid.toString();
   }
 

@@ -96,6 +96,14 @@ public record WrittenType(String name, int size, int scale, List<String> members
     return FORMS.get(name).sizes();
   }
 
+  public static TypeKind kind(String name) {
+    return FORMS.get(name).kind();
+  }
+
+  public static boolean isNational(String name) {
+    return name.matches("(NCHAR|NVARCHAR|NATIONAL).*");
+  }
+
   private static boolean hasMembers(String name) {
     return name.equals("ENUM") || name.equals("SET");
   }
@@ -108,7 +116,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
 
   /** The character set of NCHAR and its relatives, else null. */
   public String impliedCharset() {
-    return name.matches("(NCHAR|NVARCHAR|NATIONAL).*") ? "utf8mb3" : null;
+    return isNational(name) ? "utf8mb3" : null;
   }
 
   /**
