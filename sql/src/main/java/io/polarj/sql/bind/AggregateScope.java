@@ -2,6 +2,7 @@ package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.aggregate.MySqlAggregate;
@@ -197,8 +198,12 @@ final class AggregateScope implements ExpressionBinder.Hook {
       MySqlRexBuilder rex, String function, List<RexNode> arguments, RelDataType type) {
     return switch (function) {
       case "SUM", "AVG" ->
-          arguments.getFirst() instanceof RexLiteral literal
-              ? List.of(rex.coerce(literal, MySqlTypes.columnType(type)))
+          arguments.getFirst() instanceof RexLiteral || isTimestamp(arguments.getFirst())
+              ? List.of(rex.coerce(arguments.getFirst(), MySqlTypes.columnType(type)))
+              : arguments;
+      case "BIT_AND", "BIT_OR", "BIT_XOR" ->
+          isTimestamp(arguments.getFirst())
+              ? List.of(rex.cast(arguments.getFirst(), MySqlTypes.BIGINT))
               : arguments;
       case "STDDEV_POP", "STDDEV_SAMP", "VAR_POP", "VAR_SAMP" ->
           List.of(rex.cast(arguments.getFirst(), MySqlTypes.DOUBLE));
@@ -212,6 +217,11 @@ final class AggregateScope implements ExpressionBinder.Hook {
           List.of(rex.makeCall(type, FunctionLibrary.find("JSON_OBJECT"), arguments));
       default -> arguments;
     };
+  }
+
+  /** An accumulator would read a TIMESTAMP in UTC, and not in the session's time zone. */
+  private static boolean isTimestamp(RexNode value) {
+    return MySqlTypes.columnType(value.getType()).kind() == TypeKind.TIMESTAMP;
   }
 
   private static RexNode inCharacterSet(MySqlRexBuilder rex, RexNode value, ColumnType result) {

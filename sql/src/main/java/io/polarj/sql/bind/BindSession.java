@@ -1,6 +1,7 @@
 package io.polarj.sql.bind;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.bind.describe.ReportedTypes;
 import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.MySqlValidator;
 import io.polarj.sql.bind.validate.PartitionNames;
@@ -38,6 +39,7 @@ final class BindSession {
   final BindInputs session;
   private long nodes;
   final MySqlValidator validator;
+  final ReportedTypes reported;
 
   /** The working tables of the recursive queries that are being bound. */
   final Map<SqlWithItem, RelNode> workingTables = new HashMap<>();
@@ -61,6 +63,7 @@ final class BindSession {
   BindSession(TableLookup lookup, BindInputs session, List<ParameterType> parameterTypes) {
     this.validator = new MySqlValidator(lookup, session, types, parameterTypes);
     this.session = session;
+    this.reported = new ReportedTypes(validator, session);
     // RelOptCluster requires a planner, but this one is unused: planning creates its own.
     RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
     this.cluster = RelOptCluster.create(planner, rex);

@@ -182,7 +182,7 @@ public final class Binder {
   private static ResultColumn column(Field field) {
     ColumnType type = MySqlTypes.columnType(field.type());
     ResultColumn origin = field.origin();
-    int flags = origin.flags() | (type.unsigned() ? ResultColumn.UNSIGNED : 0);
+    int flags = origin.flags();
     if (!field.type().isNullable()) {
       flags |= ResultColumn.NOT_NULL;
     }

@@ -18,6 +18,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.NullMarked;
 
@@ -101,12 +102,19 @@ final class ColumnFlags {
     }
     return ResultColumn.EXPRESSION
         | (neverNull(bound) ? ResultColumn.NEVER_NULL : 0)
+        | (isExtremeOfColumn(written) ? ResultColumn.KEEPS_TYPE : 0)
         | (isUnsignedVariable(written) ? ResultColumn.UNSIGNED : 0);
   }
 
   /** The flags of a column after it has passed through a temporary table. */
   static int materialized(int flags) {
     return flags & (ResultColumn.NEVER_NULL | ResultColumn.NO_DEFAULT);
+  }
+
+  private static boolean isExtremeOfColumn(SqlNode expression) {
+    String function = Expressions.function(expression);
+    return ("MIN".equals(function) || "MAX".equals(function))
+        && ((SqlCall) expression).operand(0) instanceof SqlIdentifier;
   }
 
   private static boolean isUnsignedVariable(SqlNode expression) {

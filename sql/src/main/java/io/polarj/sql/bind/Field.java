@@ -22,6 +22,10 @@ record Field(String name, RelDataType type, ResultColumn origin) {
         new ResultColumn("", "", "", name, "", MySqlTypes.columnType(type), reported, flags));
   }
 
+  Field reportedAs(ReportedType reported) {
+    return new Field(name, type, origin.withReported(reported));
+  }
+
   /** The same field as one that an outer join or an aggregation can fill with NULL. */
   Field optional() {
     return new Field(name, type, origin.withFlags(origin.flags() & ~ResultColumn.NEVER_NULL));

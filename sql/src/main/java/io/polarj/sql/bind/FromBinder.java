@@ -20,6 +20,7 @@ import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.LateralAlias;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ReportedType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
@@ -130,9 +132,7 @@ final class FromBinder {
       return computed(bind.workingTables.get(common), alias);
     }
     if (common.query instanceof RecursiveQuery query) {
-      return computed(
-          Materialized.ifItCallsFunctions(recursion(query, bind.validator.declaredType(item))),
-          alias);
+      return recursion(query, bind.validator.declaredType(item), alias);
     }
     return derived(common.query, alias, common.columnList == null ? List.of() : common.columnList);
   }
@@ -165,7 +165,7 @@ final class FromBinder {
                         field.name(),
                         field.name(),
                         field.origin().type(),
-                        field.origin().reported(),
+                        stored ? field.origin().buffered() : field.origin().reported(),
                         stored
                             ? ColumnFlags.materialized(field.origin().flags())
                             : field.origin().flags())))
@@ -206,16 +206,25 @@ final class FromBinder {
     return result;
   }
 
-  private RelNode recursion(RecursiveQuery query, RelDataType rowType) {
-    RelNode seed = queries.rounded(queries.bindTrimmed(query.seed().query, outer)).rel();
+  private FromResult recursion(RecursiveQuery query, RelDataType rowType, String alias) {
+    QueryResult seed = queries.rounded(queries.bindTrimmed(query.seed().query, outer));
     RecursiveUnion.WorkingTable working = new RecursiveUnion.WorkingTable(bind.cluster, rowType);
     bind.workingTables.put(query.seed(), working);
     RelNode step = queries.bindTrimmed(query.body, outer).rel();
-    return queries.sort(
-        new RecursiveUnion(seed, step, working, query.distinct()),
-        List.of(),
-        query.limit(),
-        query.offset());
+    RelNode rows =
+        queries.sort(
+            new RecursiveUnion(seed.rel(), step, working, query.distinct()),
+            List.of(),
+            query.limit(),
+            query.offset());
+    List<Field> fields = new ArrayList<>();
+    for (RelDataTypeField field : rows.getRowType().getFieldList()) {
+      ReportedType first = seed.fields().get(field.getIndex()).origin().asOperand();
+      ReportedType reported =
+          bind.reported.common(List.of(first, first), MySqlTypes.columnType(field.getType()));
+      fields.add(Field.computed(field.getName(), field.getType(), reported.asStored(), 0));
+    }
+    return FromResult.of(Materialized.ifItCallsFunctions(rows), new Source("", alias, 0, fields));
   }
 
   private static FromResult computed(RelNode rel, String alias) {
@@ -278,7 +287,7 @@ final class FromBinder {
                   name,
                   origin.originalName(),
                   origin.type(),
-                  origin.reported(),
+                  stored ? origin.buffered() : origin.merged(),
                   stored ? ColumnFlags.materialized(origin.flags()) : origin.flags())));
     }
     return FromResult.of(result.rel(), new Source("", alias, 0, fields));

@@ -20,6 +20,7 @@ import org.apache.calcite.rel.logical.LogicalMinus;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -63,12 +64,16 @@ final class QueryBinder {
       throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
     }
     bind.countNodes(NODES_PER_QUERY);
-    return switch (query) {
-      case SqlSelect select -> new SelectBinder(bind, this, outer, select).bind(top);
-      case SqlWith with -> bind(with.body, outer, top);
-      case SqlCall call when call.isA(SqlKind.SET_QUERY) -> setOperation(call, outer);
-      default -> throw SqlError.NOT_SUPPORTED_YET.with(query.getKind().name());
-    };
+    QueryResult result =
+        switch (query) {
+          case SqlSelect select -> new SelectBinder(bind, this, outer, select).bind(top);
+          case SqlWith with -> bind(with.body, outer, top);
+          case SqlCall call when call.isA(SqlKind.SET_QUERY) -> setOperation(call, outer);
+          default -> throw SqlError.NOT_SUPPORTED_YET.with(query.getKind().name());
+        };
+    bind.reported.remember(
+        query, result.fields().stream().map(field -> field.origin().asOperand()).toList());
+    return result;
   }
 
   /** Binds a query and removes any fields beyond its result columns. */
@@ -116,10 +121,13 @@ final class QueryBinder {
   private QueryResult setOperation(SqlCall operation, RowScope outer) {
     QueryResult left = rounded(bindTrimmed(operation.operand(0), outer));
     QueryResult right = rounded(bindTrimmed(operation.operand(1), outer));
+    List<RelDataTypeField> columns = bind.validator.rowType(operation).getFieldList();
+    List<ReportedType> reported =
+        bind.reported.ofSetOperation(
+            operation, columns.stream().map(c -> MySqlTypes.columnType(c.getType())).toList());
     List<Field> fields =
-        bind.validator.rowType(operation).getFieldList().stream()
-            .map(field -> Field.computed(field.getName(), field.getType()))
-            .map(QueryBinder::withoutDisplayWidth)
+        columns.stream()
+            .map(c -> Field.computed(c.getName(), c.getType(), reported.get(c.getIndex()), 0))
             .toList();
     List<RelNode> inputs = List.of(aligned(left, fields), aligned(right, fields));
     boolean all = ((SqlSetOperator) operation.getOperator()).isAll();
@@ -130,13 +138,6 @@ final class QueryBinder {
           default -> LogicalIntersect.create(inputs, all);
         };
     return new QueryResult(rel, fields);
-  }
-
-  private static Field withoutDisplayWidth(Field field) {
-    ReportedType type = field.origin().reported();
-    return type.isInteger() && field.origin().type() != MySqlTypes.TRUTH
-        ? Field.computed(field.name(), field.type(), type.asOperand(), 0)
-        : field;
   }
 
   private RelNode aligned(QueryResult branch, List<Field> fields) {

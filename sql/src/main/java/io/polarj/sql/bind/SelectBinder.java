@@ -16,6 +16,7 @@ import io.polarj.sql.value.type.ReportedType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -37,6 +38,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Binds one validated SELECT. Single-use. */
@@ -83,6 +85,9 @@ final class SelectBinder {
       fields.addAll(from.sources().getFirst().fields());
     } else {
       select.getSelectList().forEach(item -> bindItem((SqlCall) item, binder));
+    }
+    if (top && !(select instanceof OrderedRows) && alwaysBuffers()) {
+      reportBuffered();
     }
     RexNode having = select.getHaving() == null ? null : binder.condition(select.getHaving());
     List<RelFieldCollation> order = new ArrayList<>();
@@ -237,11 +242,46 @@ final class SelectBinder {
       ReportedType reported =
           (flags & ResultColumn.EXPRESSION) == 0
               ? ReportedType.ofColumn(type)
-              : ReportedType.ofValues(type);
+              : bind.reported.of(expression, this::reportedColumn);
       fields.add(Field.computed(name, node.getType(), reported, flags));
     } else {
       fields.add(new Field(name, node.getType(), origin(field)));
     }
+  }
+
+  private Optional<ReportedType> reportedColumn(SqlIdentifier name) {
+    int field = output.find(ColumnName.of(name));
+    return field < 0 ? Optional.empty() : Optional.of(from.field(field).origin().asOperand());
+  }
+
+  /** Reports the types that MySQL's temporary table would give the items that are not constant. */
+  private void reportBuffered() {
+    for (int i = 0; i < fields.size(); i++) {
+      if (Expressions.hasWindow(select.getSelectList().get(i))
+          || !Volatility.isConstant(projected.get(i))) {
+        fields.set(i, fields.get(i).reportedAs(fields.get(i).origin().buffered()));
+      }
+    }
+  }
+
+  /**
+   * Whether MySQL passes the rows through a temporary table in every plan. It needs one for
+   * windows, and to find the groups or duplicates of an expression, unless that has an index.
+   */
+  private boolean alwaysBuffers() {
+    if (Expressions.hasWindow(select.getSelectList())
+        || (select.getOrderList() != null && Expressions.hasWindow(select.getOrderList()))) {
+      return true;
+    }
+    List<SqlNode> keys = new ArrayList<>(select.getGroup() == null ? List.of() : select.getGroup());
+    if (select.isDistinct() && grouping == null) {
+      select.getSelectList().forEach(item -> keys.add(SqlUtil.stripAs(item)));
+    }
+    return keys.stream()
+        .anyMatch(key ->
+            key instanceof SqlCall
+                && key.getKind() != SqlKind.ROLLUP
+                && Expressions.readsColumn(key));
   }
 
   /** Aggregation gives a column NULLs only in a row that stands for no group or for several. */

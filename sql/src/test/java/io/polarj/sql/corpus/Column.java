@@ -38,6 +38,10 @@ record Column(
         name, table, hasTable && !hasSchema, !hasTable, in.readByte(), in.readShort(), bytes);
   }
 
+  Column withTypeOf(Column other) {
+    return new Column(name, table, derived, expression, other.type, flags, other.bytes);
+  }
+
   @Override
   public String toString() {
     return "%.40s (type %d, flags 0x%x%s)".formatted(name, type, flags, bytes ? ", binary" : "");

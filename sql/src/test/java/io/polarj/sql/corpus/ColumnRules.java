@@ -1,15 +1,28 @@
 package io.polarj.sql.corpus;
 
+import static io.polarj.sql.corpus.ColumnRules.Aspect.CLASS;
+import static io.polarj.sql.corpus.ColumnRules.Aspect.ERROR;
+import static io.polarj.sql.corpus.ColumnRules.Aspect.NAME;
+import static io.polarj.sql.corpus.ColumnRules.Aspect.SIZE;
+import static io.polarj.sql.corpus.ColumnRules.Aspect.VALUE;
+
+import io.polarj.sql.corpus.JdbcClient.Report;
+import io.polarj.sql.corpus.JdbcComparison.Pair;
+import java.math.BigDecimal;
+import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the result columns of one corpus file with MySQL's. Each exception is a row of the table
- * in {@code docs/reference/RESULT_COLUMNS.md}, and has that row's name here. The protocol's numbers
- * are repeated on purpose, so that a wrong constant in the server shows.
+ * Compares result columns with MySQL's: as the drivers report them for a {@link Form}, and as the
+ * protocol describes them for one corpus file. Each exception is a row of a table in {@code
+ * docs/reference/RESULT_COLUMNS.md}, and has that row's name here. The protocol's numbers are
+ * repeated on purpose, so that a wrong constant in the server shows.
  */
 @NullMarked
 final class ColumnRules {
@@ -37,11 +50,138 @@ final class ColumnRules {
   private static final Pattern OUTER_JOIN = pattern("\\b(LEFT|RIGHT) (OUTER )?JOIN\\b");
   private static final Pattern GROUP_CONCAT = pattern("\\bGROUP_CONCAT\\(");
   private static final Pattern JSON_VALUE = pattern("\\bJSON_VALUE\\(");
-  private static final Pattern YEAR_CALL = pattern("\\bYEAR\\(");
   private static final Pattern ODD_LITERAL = pattern("^(\\d+\\.$|b'|0b)");
 
   private static final Pattern FROM_QUERY =
       pattern("CREATE (?:TEMPORARY )?(?:TABLE|VIEW) (\\w+)(?s:.*)\\bSELECT\\b");
+
+  /** A part of a report that may differ. */
+  enum Aspect {
+    VALUE,
+    SIZE,
+    /** The type name and the signedness. */
+    NAME,
+    CLASS,
+    /** PolarJ may also refuse the expression. */
+    ERROR
+  }
+
+  /** Applies where the patterns match the form's name and are found in the item. */
+  private record Exemption(Pattern form, Pattern item, Set<Aspect> aspects) {
+    Exemption(String form, String item, Aspect... aspects) {
+      this(Pattern.compile(form), Pattern.compile(item), Set.of(aspects));
+    }
+  }
+
+  private static final String CHOICES = "(COALESCE|IF|GREATEST|UNION of).*";
+  private static final String COUNTED = "(LEFT|RIGHT|SUBSTRING|[LR]PAD|REPEAT|SPACE|SHA2)\\(\\)";
+  private static final String ODD_CONSTANT =
+      "2\\.50|2e0|'abc'|x'03'|TRUE|'2024|18446744073709551615";
+  private static final String A_TIME = "c_date|c_time|'2024";
+  private static final String READ_TIMES =
+      "(ADDTIME|SUBTIME|TIME|TIMEDIFF|TIMESTAMP|TIME_FORMAT|TIME_TO_SEC|HOUR|MINUTE|SECOND|MICROSECOND|EXTRACT|DATE_SUB)\\(\\)|CAST.*(TIME|YEAR).*";
+
+  private static final List<Exemption> EXEMPTIONS =
+      List.of(
+          // "Constants"
+          new Exemption(".*", "2e0|x'03'", SIZE),
+          new Exemption(
+              COUNTED + "|ABS\\(\\)|-#|UNIX_TIMESTAMP\\(\\)", ODD_CONSTANT, SIZE, NAME, CLASS),
+          new Exemption(
+              "(STR_TO_DATE|NAME_CONST|JSON_SCHEMA_VALID.*)\\(\\)",
+              ", [^c']|, 'abc'",
+              SIZE,
+              NAME,
+              CLASS),
+          new Exemption("NULLIF\\(\\)", "'\\$', c_bigint", SIZE, NAME, CLASS, VALUE),
+          new Exemption("JSON_VALUE\\(\\)", "'abc'", ERROR),
+          // "Estimates"
+          new Exemption("(WEIGHT_STRING|GTID_SUBTRACT|VERSION)\\(\\)", "", SIZE, NAME),
+          new Exemption("INSERT\\(\\)", ", -?\\d+\\)", SIZE),
+          new Exemption("(AVG|SUM)\\(.*", "c_decimal_65|c_bit_64", SIZE),
+          // "Choices"
+          new Exemption(CHOICES, "c_tinyint.*c_year|c_year.*c_tinyint", NAME),
+          new Exemption("UNION of.*", "c_binary", VALUE),
+          new Exemption(
+              "(LEAST|GREATEST).*",
+              "^(?=.*(" + A_TIME + "))(?=.*[( ](?!" + A_TIME + "|DATE|TIME|04:)[^ ])",
+              SIZE,
+              NAME,
+              VALUE),
+          // "Variables"
+          new Exemption("user variable", A_TIME + "|NULL", SIZE, NAME),
+          new Exemption("user variable", "YEAR", SIZE, NAME, CLASS),
+          // "Unsuitable arguments"
+          new Exemption(".*[#(].*|UNION of.*|user variable", "c_enum_binary", Aspect.values()),
+          new Exemption("(COALESCE|IF|ANY_VALUE|LEAST|GREATEST|CASE|REGEXP_).*", "c_bit", VALUE),
+          new Exemption("REGEXP_SUBSTR\\(\\)", "'\\$', c_bit", SIZE),
+          new Exemption(READ_TIMES, "c_bit|c_json|x'03'|'2024|18446744073709551615", VALUE),
+          new Exemption(
+              "(FORMAT|WEIGHT_STRING|INET6_NTOA|EXTRACTVALUE)\\(\\)",
+              "^(?!\\w+\\(c_\\w*(char|text|binary|blob))",
+              VALUE),
+          new Exemption(
+              "(CHARSET|COLLATION|SOUNDEX|STRCMP|REGEXP_REPLACE)\\(\\)",
+              "c_json|c_geometry|-15",
+              VALUE),
+          new Exemption("(GTID_SUB.*|ST_BUFFER)\\(\\)", "", VALUE, ERROR));
+
+  static boolean agree(Form form, Pair pair) {
+    Set<Aspect> different = differences(form, pair.mysql(), pair.polarj());
+    for (Exemption exemption : EXEMPTIONS) {
+      if (!different.isEmpty()
+          && exemption.form().matcher(form.name()).matches()
+          && exemption.item().matcher(pair.item()).find()) {
+        different.removeAll(exemption.aspects());
+      }
+    }
+    return different.isEmpty();
+  }
+
+  private static Set<Aspect> differences(Form form, Report mysql, @Nullable Report polarj) {
+    if (polarj == null) {
+      return EnumSet.of(ERROR);
+    }
+    Set<Aspect> different = EnumSet.noneOf(Aspect.class);
+    if (!mysql.valueClass().equals(polarj.valueClass())) {
+      different.add(CLASS);
+    } else if (!sameValue(form, mysql, polarj)) {
+      different.add(VALUE);
+    }
+    boolean members = Set.of("ENUM", "SET").contains(mysql.typeName()); // "Choices"
+    if (!members
+        && (!mysql.typeName().equals(polarj.typeName()) || mysql.signed() != polarj.signed())) {
+      different.add(NAME);
+    }
+    if (mysql.scale() != polarj.scale() || !sameLength(mysql, polarj)) {
+      different.add(SIZE);
+    }
+    return different;
+  }
+
+  private static boolean sameValue(Form form, Report mysql, Report polarj) {
+    if (mysql.value().equals(polarj.value())) {
+      return true;
+    }
+    try {
+      if (mysql.valueClass().equals(Double.class.getName())) { // "Last digit"
+        double expected = Double.parseDouble(mysql.value());
+        return Math.abs(expected - Double.parseDouble(polarj.value())) <= Math.ulp(expected);
+      }
+      return form.name().startsWith("IF(") // "Choices"
+          && mysql.valueClass().equals(BigDecimal.class.getName())
+          && new BigDecimal(mysql.value()).compareTo(new BigDecimal(polarj.value())) == 0;
+    } catch (NumberFormatException notNumbers) {
+      return false;
+    }
+  }
+
+  private static boolean sameLength(Report mysql, Report polarj) {
+    return (mysql.precision() == polarj.precision() && mysql.displaySize() == polarj.displaySize())
+        || mysql.typeName().startsWith("LONG") // "Long strings"
+        || (mysql.typeName().matches("DATE.*|TIME.*") // "Times"
+            && mysql.displaySize() == 4 * polarj.displaySize());
+  }
 
   private final Set<String> definedFromQueries = new HashSet<>();
   private String sql = "";
@@ -65,11 +205,8 @@ final class ColumnRules {
 
   /** For a column that MySQL has described before it chose a plan. */
   boolean agree(Column mysql, Column polarj) {
-    if (has(SYSTEM) || ODD_LITERAL.matcher(mysql.name()).find()) { // "System tables", "Literals"
+    if (has(SYSTEM) || ODD_LITERAL.matcher(mysql.name()).find()) { // "System tables", "Constants"
       return sameFamily(mysql, polarj);
-    }
-    if (mysql.type() == YEAR && polarj.type() == BIGINT && has(YEAR_CALL)) { // "YEAR()"
-      return true;
     }
     boolean nested = mysql.derived() || has(NESTED) || definedFromQueries.contains(mysql.table());
     boolean variable = mysql.expression() && sql.contains("@");
@@ -80,7 +217,7 @@ final class ColumnRules {
     if (mysql.expression() || has(OUTER_JOIN)) { // "NOT NULL"
       ignored |= NOT_NULL;
     }
-    if (mysql.expression() && TIMES.contains(mysql.type())) { // "Temporal expressions"
+    if (mysql.expression() && TIMES.contains(mysql.type())) { // "Times"
       ignored |= BINARY;
     }
     if (has(JSON_VALUE) && STRINGS.contains(mysql.type())) { // "JSON_VALUE"
@@ -89,7 +226,7 @@ final class ColumnRules {
     if (variable) { // "Variables"
       ignored |= UNSIGNED | BINARY;
     }
-    if (STRINGS.contains(mysql.type())) { // "Literals"
+    if (STRINGS.contains(mysql.type())) { // "Constants"
       ignored |= UNSIGNED;
     }
     return sameType(mysql, polarj, nested, nested || variable || has(GROUP_CONCAT))
@@ -102,7 +239,7 @@ final class ColumnRules {
     return mysql.type() == polarj.type()
         || (strings
             && (anyLength
-                || (mysql.expression() && isLong(mysql) == isLong(polarj)))) // "String expressions"
+                || (mysql.expression() && isLong(mysql) == isLong(polarj)))) // "Long strings"
         || (nested && Set.of(mysql.type(), polarj.type()).equals(Set.of(INT, BIGINT)));
   }
 

@@ -333,7 +333,10 @@ final class ExpressionTypes {
               : number;
       case "AVG" -> quotient(number, MySqlTypes.BIGINT);
 
-      case "BIT_AND", "BIT_OR", "BIT_XOR" -> MySqlTypes.UNSIGNED_BIGINT;
+      case "BIT_AND", "BIT_OR", "BIT_XOR" ->
+          MySqlTypes.isBinary(type) && !(argument instanceof SqlLiteral)
+              ? MySqlTypes.binary(MySqlTypes.length(type))
+              : MySqlTypes.UNSIGNED_BIGINT;
       case "ST_COLLECT" -> GeometryType.GEOMETRY.columnType();
       case "MIN", "MAX", "ANY_VALUE" -> NumericTypes.withoutZerofill(type);
       default -> MySqlTypes.DOUBLE;

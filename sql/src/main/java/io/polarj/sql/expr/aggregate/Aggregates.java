@@ -87,15 +87,21 @@ public final class Aggregates {
       case "GROUPING" -> () -> new GroupingMask(call.getArgList());
       case "JSON_ARRAYAGG", "JSON_OBJECTAGG" -> JsonAggregate::new;
       case "ST_COLLECT" -> GeometryAggregate::new;
-      case "BIT_AND" -> () -> new Bits(first, '&');
-      case "BIT_OR" -> () -> new Bits(first, '|');
-      case "BIT_XOR" -> () -> new Bits(first, '^');
+      case "BIT_AND" -> bits(first, result, '&');
+      case "BIT_OR" -> bits(first, result, '|');
+      case "BIT_XOR" -> bits(first, result, '^');
       case "STDDEV_POP" -> () -> new Variance(false, true);
       case "STDDEV_SAMP" -> () -> new Variance(true, true);
       case "VAR_POP" -> () -> new Variance(false, false);
       case "VAR_SAMP" -> () -> new Variance(true, false);
       default -> throw SqlError.NOT_SUPPORTED_YET.with(call.getAggregation().getName());
     };
+  }
+
+  private static Supplier<Accumulator> bits(ColumnType argument, ColumnType result, char operator) {
+    return MySqlTypes.isBinary(result)
+        ? () -> new BitStringAggregate(operator, result.length())
+        : () -> new Bits(argument, operator);
   }
 
   /** Converts a row value to the representation used in expressions. */

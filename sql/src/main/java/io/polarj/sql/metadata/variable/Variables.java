@@ -97,7 +97,7 @@ public final class Variables {
               .inPlanKey()
               .newValues());
   public static final SystemVariable<Long> GROUP_CONCAT_MAX_LEN =
-      declare(implemented("group_concat_max_len", BOTH, atLeast(4), 1024L).hintable());
+      declare(implemented("group_concat_max_len", BOTH, atLeast(4), 1024L).hintable().inPlanKey());
   public static final SystemVariable<Long> CTE_MAX_RECURSION_DEPTH =
       declare(
           implemented("cte_max_recursion_depth", BOTH, integer(0, 0xffff_ffffL), 1000L).hintable());

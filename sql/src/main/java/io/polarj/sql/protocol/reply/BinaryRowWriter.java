@@ -1,12 +1,10 @@
 package io.polarj.sql.protocol.reply;
 
-import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Temporals;
-import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.temporal.DateFields;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -32,41 +30,39 @@ public final class BinaryRowWriter implements RowWriter {
     }
     for (int i = 0; i < values.length; i++) {
       if (values[i] != null) {
-        writeValue(out, columns.get(i).type(), values[i]);
+        writeValue(out, columns.get(i), values[i]);
       }
     }
     out.end();
   }
 
-  private static void writeValue(PacketWriter out, ColumnType type, Object value) {
-    switch (type.kind()) {
-      case TINYINT -> out.writeByte((int) integer(value));
-      case SMALLINT, YEAR -> out.writeShort((int) integer(value));
-      case MEDIUMINT, INT -> out.writeInt((int) integer(value));
+  private static void writeValue(PacketWriter out, ResultColumn column, Object value) {
+    switch (column.reported().code()) {
+      case TINYINT -> out.writeByte((int) integer(value, column, Byte.SIZE));
+      case SMALLINT, YEAR -> out.writeShort((int) integer(value, column, Short.SIZE));
+      case MEDIUMINT, INT -> out.writeInt((int) integer(value, column, Integer.SIZE));
       case BIGINT -> out.writeLong(integer(value));
       case FLOAT -> out.writeInt(Float.floatToRawIntBits(((Number) value).floatValue()));
       case DOUBLE -> out.writeLong(Double.doubleToRawLongBits(((Number) value).doubleValue()));
-      case BIT -> out.writeLengthEncoded(ValueText.bitBytes(integer(value), type.length()));
       case DATE -> writeDateTime(out, ((LocalDate) value).atStartOfDay());
       case DATETIME, TIMESTAMP -> writeDateTime(out, (LocalDateTime) value);
       case TIME -> writeTime(out, (Duration) value);
-      default -> {
-        if (value instanceof byte[] bytes) {
-          out.writeLengthEncoded(bytes);
-        } else {
-          out.writeLengthEncoded(ValueText.of(value, type));
-        }
-      }
+      default -> TextRowWriter.writeValue(out, column, value);
     }
   }
 
   private static long integer(Object value) {
-    return switch (value) {
-      case Long number -> number;
-      case Boolean truth -> truth ? 1 : 0;
-      case BigDecimal number -> number.longValue();
-      default -> ((Number) value).longValue();
-    };
+    return value instanceof Boolean truth ? (truth ? 1 : 0) : ((Number) value).longValue();
+  }
+
+  /** A reported type can be narrower than that of the values, so this refuses to cut off bits. */
+  private static long integer(Object value, ResultColumn column, int bits) {
+    long number = integer(value);
+    long offset = column.reported().unsigned() ? 0 : 1L << (bits - 1);
+    if ((number + offset) >>> bits != 0) {
+      throw SqlError.DATA_OUT_OF_RANGE.with(column.reported().code(), column.name());
+    }
+    return number;
   }
 
   private static void writeDateTime(PacketWriter out, LocalDateTime value) {

@@ -4,8 +4,8 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.session.result.ResultColumn;
-import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.ReportedType;
+import io.polarj.sql.value.type.ReportedType.Code;
 
 /** The column type codes of the protocol and the binary log. */
 public final class FieldType {
@@ -54,7 +54,7 @@ public final class FieldType {
       case DOUBLE -> DOUBLE;
       case BIT -> BIT;
       case YEAR -> YEAR;
-      case CHAR -> STRING;
+      case CHAR, ENUM -> STRING;
       case VARCHAR -> VAR_STRING;
       case BLOB -> BLOB;
       case MEDIUM_BLOB -> MEDIUM_BLOB;
@@ -75,38 +75,30 @@ public final class FieldType {
 
   /** Client libraries derive NUM_FLAG from the type, so the server does not send it. */
   static int flags(ResultColumn column) {
-    ColumnType type = column.type();
     int flags = column.flags() & 0xffff;
     if ((column.flags() & ResultColumn.NEVER_NULL) != 0) {
       flags |= ResultColumn.NOT_NULL;
     }
-    if (column.reported().unsigned()) {
+    ReportedType reported = column.reported();
+    if (reported.unsigned()) {
       flags |= ResultColumn.UNSIGNED;
     }
-    if (!MySqlTypes.isNumeric(type)
-        && (type.collation() == Collation.BINARY || type.collation().isBin())) {
+    if (!reported.isNumber()
+        && (reported.collation() == Collation.BINARY || reported.collation().isBin())) {
       flags |= ResultColumn.BINARY;
     }
-    return flags | (isExpression(column) ? expressionFlags(type) : storedFlags(type));
+    if (!isExpression(column)) {
+      return flags | storedFlags(column.type(), reported);
+    }
+    return reported.isNumber() && reported.code() != Code.BIT ? flags | ResultColumn.BINARY : flags;
   }
 
-  private static int expressionFlags(ColumnType type) {
-    return (MySqlTypes.isNumeric(type) && type.kind() != TypeKind.BIT)
-            || type.kind() == TypeKind.JSON
-        ? ResultColumn.BINARY
-        : 0;
-  }
-
-  private static int storedFlags(ColumnType type) {
-    return switch (type.kind()) {
+  private static int storedFlags(ColumnType type, ReportedType reported) {
+    return switch (reported.code()) {
       case YEAR -> ResultColumn.ZEROFILL;
-      case ENUM -> ResultColumn.ENUM;
-      case SET -> ResultColumn.SET;
-      case JSON -> ResultColumn.BLOB | ResultColumn.BINARY;
-      default ->
-          MySqlTypes.isLarge(type)
-              ? ResultColumn.BLOB
-              : type.zerofill() ? ResultColumn.ZEROFILL : 0;
+      case ENUM -> type.kind() == TypeKind.SET ? ResultColumn.SET : ResultColumn.ENUM;
+      case BLOB, JSON, GEOMETRY -> ResultColumn.BLOB;
+      default -> type.zerofill() ? ResultColumn.ZEROFILL : 0;
     };
   }
 }

@@ -5,6 +5,8 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ReportedType;
+import io.polarj.sql.value.type.ReportedType.Code;
 import java.util.List;
 
 /** Rows of COM_QUERY: every value as text. */
@@ -15,20 +17,29 @@ public final class TextRowWriter implements RowWriter {
   public void write(PacketWriter out, List<ResultColumn> columns, Object[] values) {
     out.begin();
     for (int i = 0; i < values.length; i++) {
-      Object value = values[i];
-      ColumnType type = columns.get(i).type();
-      switch (value) {
-        case null -> out.writeByte(NULL_MARK);
-        case byte[] bytes -> out.writeLengthEncoded(bytes);
-        case String text when type.kind() != TypeKind.SET -> out.writeLengthEncoded(text);
-        case Boolean truth -> out.writeLengthEncoded(truth ? "1" : "0");
-        case Long bits when type.kind() == TypeKind.BIT ->
-            out.writeLengthEncoded(ValueText.bitBytes(bits, type.length()));
-        case Long number when !ValueText.isZeroPadded(type) && (number >= 0 || !type.unsigned()) ->
-            out.writeLengthEncodedDecimal(number);
-        default -> out.writeLengthEncoded(ValueText.of(value, type));
+      if (values[i] == null) {
+        out.writeByte(NULL_MARK);
+      } else {
+        writeValue(out, columns.get(i), values[i]);
       }
     }
     out.end();
+  }
+
+  static void writeValue(PacketWriter out, ResultColumn column, Object value) {
+    ColumnType type = column.type();
+    ReportedType reported = column.reported();
+    switch (value) {
+      case byte[] bytes -> out.writeLengthEncoded(bytes);
+      case String text when type.kind() != TypeKind.SET -> out.writeLengthEncoded(text);
+      case Boolean truth -> out.writeLengthEncoded(truth ? "1" : "0");
+      case Number bits when reported.code() == Code.BIT ->
+          out.writeLengthEncoded(ValueText.bitBytes(bits.longValue(), (int) reported.length()));
+      case Long bits when type.kind() == TypeKind.BIT ->
+          out.writeLengthEncoded(Long.toUnsignedString(bits));
+      case Long number when !ValueText.isZeroPadded(type) && (number >= 0 || !type.unsigned()) ->
+          out.writeLengthEncodedDecimal(number);
+      default -> out.writeLengthEncoded(ValueText.of(value, type));
+    }
   }
 }

@@ -41,6 +41,9 @@ public record ResultColumn(
   /** Clients see NOT_NULL, but a table or view that is defined from the column allows NULL. */
   public static final int NEVER_NULL = 1 << 17;
 
+  /** An {@link #EXPRESSION} that keeps its type in a temporary table: MIN or MAX of a column. */
+  public static final int KEEPS_TYPE = 1 << 18;
+
   /** A column that is reported as a table's column of its type. */
   public ResultColumn(
       String schema,
@@ -56,6 +59,24 @@ public record ResultColumn(
 
   public ResultColumn withReported(ReportedType other) {
     return new ResultColumn(schema, table, originalTable, name, originalName, type, other, flags);
+  }
+
+  /** The reported type as the operand of an expression. */
+  public ReportedType asOperand() {
+    return (flags & EXPRESSION) == 0 ? reported.asOperand() : reported;
+  }
+
+  /** The reported type in a view or derived table that MySQL merges into its query. */
+  public ReportedType merged() {
+    return reported.code() == ReportedType.Code.JSON ? asOperand() : reported;
+  }
+
+  /** The reported type after the values have passed through a temporary table. */
+  public ReportedType buffered() {
+    if ((flags & EXPRESSION) == 0) {
+      return reported;
+    }
+    return (flags & KEEPS_TYPE) != 0 && reported.isNumber() ? reported : reported.buffered();
   }
 
   public ResultColumn withFlags(int newFlags) {

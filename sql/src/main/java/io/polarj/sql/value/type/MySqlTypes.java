@@ -315,9 +315,11 @@ public final class MySqlTypes {
     if (approximate) {
       boolean single =
           Stream.of(a, b)
-              .map(ColumnType::kind)
-              .noneMatch(
-                  Set.of(TypeKind.DOUBLE, TypeKind.DECIMAL, TypeKind.INT, TypeKind.BIT)::contains);
+                  .map(ColumnType::kind)
+                  .noneMatch(
+                      Set.of(TypeKind.DOUBLE, TypeKind.DECIMAL, TypeKind.INT, TypeKind.BIT)
+                          ::contains)
+              && a.kind() != TypeKind.BIGINT;
       return NumericTypes.approximate(
           single ? TypeKind.FLOAT : TypeKind.DOUBLE,
           Math.max(NumericTypes.scale(a), NumericTypes.scale(b)));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ReportedType(
     Code code, long length, int decimals, boolean unsigned, Collation collation) {
-  /** The types of the protocol. The integers are in ascending order of size. */
+  /** The types of the protocol. Numbers and strings are in ascending order of size. */
   public enum Code {
     TINYINT,
     SMALLINT,
@@ -34,6 +34,8 @@ public record ReportedType(
     DATETIME,
     TIMESTAMP,
     CHAR,
+    /** ENUM or SET, which the protocol calls CHAR. */
+    ENUM,
     VARCHAR,
     BLOB,
     MEDIUM_BLOB,
@@ -44,8 +46,19 @@ public record ReportedType(
   }
 
   public static final long MAX_LENGTH = 0xffffffffL;
-  public static final long MAX_BLOB_BYTES = 0xffff;
-  public static final long MAX_MEDIUM_BLOB_BYTES = 0xffffff;
+  public static final int MAX_PRECISION = 65;
+
+  /** A temporary table of MySQL holds a computed string of more characters as a BLOB. */
+  public static final int MAX_BUFFERED_VARCHAR = 512;
+
+  /** A temporary table of MySQL holds a computed integer of up to this width as an INT. */
+  private static final int MAX_BUFFERED_INT = 9;
+
+  /** As text, a DOUBLE can take this many characters whatever its declared width. */
+  private static final int DOUBLE_WIDTH = 22;
+
+  private static final long MAX_BLOB_BYTES = 0xffff;
+  private static final long MAX_MEDIUM_BLOB_BYTES = 0xffffff;
 
   public static final ReportedType NULL =
       new ReportedType(Code.NULL, 0, 0, false, Collation.BINARY);
@@ -61,6 +74,12 @@ public record ReportedType(
   public static ReportedType decimal(int precision, int scale, boolean unsigned) {
     return number(
         Code.DECIMAL, precision + (scale > 0 ? 1 : 0) + (unsigned ? 0 : 1), scale, unsigned);
+  }
+
+  /** A computed FLOAT or DOUBLE. */
+  public static ReportedType approximate(Code code, int decimals) {
+    return number(
+        code, decimals == NumericTypes.FLOATING_SCALE ? 23 : 17 + decimals, decimals, false);
   }
 
   public static ReportedType temporal(Code code, int decimals) {
@@ -100,18 +119,18 @@ public record ReportedType(
       case VARCHAR, VARBINARY -> stored(Code.VARCHAR, bytes(type.length(), type), type);
       case ENUM ->
           stored(
-              Code.CHAR,
+              Code.ENUM,
               bytes(type.members().stream().mapToLong(ReportedType::count).max().orElse(0), type),
               type);
       case SET ->
           stored(
-              Code.CHAR,
+              Code.ENUM,
               bytes(type.members().stream().mapToLong(m -> count(m) + 1).sum() - 1, type),
               type);
       case TINYTEXT, TINYBLOB, TEXT, BLOB, MEDIUMTEXT, MEDIUMBLOB ->
           stored(Code.BLOB, MySqlTypes.length(type), type);
       case LONGTEXT, LONGBLOB -> stored(Code.BLOB, MAX_LENGTH, type);
-      case JSON -> stored(Code.JSON, MAX_LENGTH, type);
+      case JSON -> number(Code.JSON, MAX_LENGTH, 0, false);
       case GEOMETRY -> stored(Code.GEOMETRY, MAX_LENGTH, type);
     };
   }
@@ -125,6 +144,7 @@ public record ReportedType(
     return switch (type.kind()) {
       case MEDIUMTEXT, MEDIUMBLOB -> column.asOperand().with(Code.MEDIUM_BLOB);
       case LONGTEXT, LONGBLOB -> column.asOperand().with(Code.LONG_BLOB);
+      case GEOMETRY -> column;
       default -> type == MySqlTypes.TRUTH ? column : column.asOperand();
     };
   }
@@ -167,11 +187,64 @@ public record ReportedType(
     if (isInteger()) {
       return withLength(Math.max(length, fullWidth(code, unsigned)));
     }
-    if (!isString() && code != Code.JSON) {
+    if (code == Code.JSON) {
+      return string(MAX_LENGTH, Collation.UTF8MB4_BIN).with(Code.JSON);
+    }
+    if (code == Code.GEOMETRY) {
+      return number(code, length, NumericTypes.FLOATING_SCALE, false);
+    }
+    if (!isString()) {
       return this;
     }
     long bytes = isLarge() ? length / minBytes() * collation.characterSet().maxBytes() : length;
     return new ReportedType(code, bytes, NumericTypes.FLOATING_SCALE, false, collation);
+  }
+
+  /** This type of an expression after its values have passed through a temporary table. */
+  public ReportedType buffered() {
+    return switch (code) {
+      case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, YEAR, BIT ->
+          with(length <= MAX_BUFFERED_INT ? Code.INT : Code.BIGINT);
+      case DECIMAL -> decimal(digits(), decimals, unsigned);
+      case FLOAT, DOUBLE -> withSign(false);
+      default -> isString() ? with(Code.VARCHAR).asStored() : asStored();
+    };
+  }
+
+  /** This type as a column of a temporary table. A set operation changes no other types. */
+  public ReportedType asStored() {
+    if (code == Code.NULL) {
+      return number(Code.VARCHAR, 0, 0, false);
+    }
+    if (isNumber() || isTemporal()) {
+      return this;
+    }
+    if (!isString()) {
+      return number(code, length, 0, false);
+    }
+    boolean large = isLarge() || (code == Code.VARCHAR && characters() > MAX_BUFFERED_VARCHAR);
+    return new ReportedType(large ? Code.BLOB : code, length, 0, false, collation);
+  }
+
+  /** This type if clients can receive the values in it, and otherwise the values' own type. */
+  public ReportedType carrying(ColumnType values) {
+    ReportedType own = ofValues(values);
+    boolean fits =
+        switch (code) {
+          case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, YEAR, BIT ->
+              MySqlTypes.isInteger(values) || (own.code == Code.DECIMAL && own.decimals == 0);
+          case DECIMAL -> MySqlTypes.isInteger(values) || own.code == Code.DECIMAL;
+          case FLOAT, DOUBLE -> NumericTypes.isApproximate(values);
+          case DATETIME, TIMESTAMP -> own.code == Code.DATETIME || own.code == Code.TIMESTAMP;
+          case DATE, TIME, JSON, GEOMETRY, NULL -> own.code == code;
+          case CHAR, ENUM, VARCHAR, BLOB, MEDIUM_BLOB, LONG_BLOB ->
+              !MySqlTypes.isString(values) || collation == values.collation();
+        };
+    return fits ? this : own;
+  }
+
+  public ReportedType withSign(boolean isUnsigned) {
+    return new ReportedType(code, length, decimals, isUnsigned, collation);
   }
 
   public ReportedType with(Code other) {
@@ -189,7 +262,42 @@ public record ReportedType(
   }
 
   public long characters() {
-    return length / collation.characterSet().maxBytes();
+    return code == Code.DOUBLE
+        ? Math.max(length, DOUBLE_WIDTH)
+        : length / collation.characterSet().maxBytes();
+  }
+
+  /** The characters of a value that is converted to a collation, or its bytes if that is binary. */
+  public long lengthAs(Collation target) {
+    return target == Collation.BINARY ? length : characters();
+  }
+
+  /** The digits of a value that is read as a number. */
+  public int digits() {
+    long digits =
+        switch (code) {
+          case DATE -> 8;
+          case TIME -> 7 + decimals;
+          case DATETIME, TIMESTAMP -> 14 + decimals;
+          case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT, DECIMAL ->
+              Math.max(1, length - (decimals > 0 ? 1 : 0) - (unsigned ? 0 : 1));
+          default -> characters();
+        };
+    return (int) Math.min(digits, MAX_PRECISION);
+  }
+
+  public int wholeDigits() {
+    return decimals == NumericTypes.FLOATING_SCALE ? digits() : digits() - decimals;
+  }
+
+  /** From TINYINT to DOUBLE. */
+  public boolean isNumber() {
+    return code.compareTo(Code.DOUBLE) <= 0;
+  }
+
+  /** From DATE to TIMESTAMP. */
+  public boolean isTemporal() {
+    return !isNumber() && code.compareTo(Code.TIMESTAMP) <= 0;
   }
 
   private int minBytes() {
@@ -203,7 +311,7 @@ public record ReportedType(
 
   /** From CHAR to LONG_BLOB. */
   public boolean isString() {
-    return code == Code.CHAR || code == Code.VARCHAR || isLarge();
+    return code == Code.CHAR || code == Code.ENUM || code == Code.VARCHAR || isLarge();
   }
 
   public boolean isLarge() {
