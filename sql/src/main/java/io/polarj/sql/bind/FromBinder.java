@@ -287,7 +287,7 @@ final class FromBinder {
                   name,
                   origin.originalName(),
                   origin.type(),
-                  stored ? origin.buffered() : origin.merged(),
+                  stored ? origin.buffered() : origin.reported().indirect(),
                   stored ? ColumnFlags.materialized(origin.flags()) : origin.flags())));
     }
     return FromResult.of(result.rel(), new Source("", alias, 0, fields));

@@ -86,7 +86,7 @@ final class SelectBinder {
     } else {
       select.getSelectList().forEach(item -> bindItem((SqlCall) item, binder));
     }
-    if (top && !(select instanceof OrderedRows) && alwaysBuffers()) {
+    if (top && from != null && !(select instanceof OrderedRows) && alwaysBuffers()) {
       reportBuffered();
     }
     RexNode having = select.getHaving() == null ? null : binder.condition(select.getHaving());
@@ -241,7 +241,7 @@ final class SelectBinder {
       ColumnType type = MySqlTypes.columnType(node.getType());
       ReportedType reported =
           (flags & ResultColumn.EXPRESSION) == 0
-              ? ReportedType.ofColumn(type)
+              ? ReportedType.ofColumn(type).indirect()
               : bind.reported.of(expression, this::reportedColumn);
       fields.add(Field.computed(name, node.getType(), reported, flags));
     } else {

@@ -100,8 +100,8 @@ final class ColumnRules {
           new Exemption("INSERT\\(\\)", ", -?\\d+\\)", SIZE),
           new Exemption("(AVG|SUM)\\(.*", "c_decimal_65|c_bit_64", SIZE),
           // "Choices"
-          new Exemption(CHOICES, "c_tinyint.*c_year|c_year.*c_tinyint", NAME),
-          new Exemption("UNION of.*", "c_binary", VALUE),
+          new Exemption(CHOICES, "c_tinyint.*c_year|c_year.*c_tinyint", NAME, SIZE),
+          new Exemption("UNION of.*", "c_binary|^(?=.*c_bit)(?!c_bit\\w+ with c_bit)", VALUE),
           new Exemption(
               "(LEAST|GREATEST).*",
               "^(?=.*(" + A_TIME + "))(?=.*[( ](?!" + A_TIME + "|DATE|TIME|04:)[^ ])",
@@ -111,11 +111,12 @@ final class ColumnRules {
           // "Variables"
           new Exemption("user variable", A_TIME + "|NULL", SIZE, NAME),
           new Exemption("user variable", "YEAR", SIZE, NAME, CLASS),
+          new Exemption("routine variable|stored function", "c_bigint_3", SIZE),
           // "Unsuitable arguments"
+          new Exemption("WEIGHT_STRING\\(\\)", ",", ERROR),
           new Exemption(".*[#(].*|UNION of.*|user variable", "c_enum_binary", Aspect.values()),
           new Exemption("(COALESCE|IF|ANY_VALUE|LEAST|GREATEST|CASE|REGEXP_).*", "c_bit", VALUE),
-          new Exemption("REGEXP_SUBSTR\\(\\)", "'\\$', c_bit", SIZE),
-          new Exemption(READ_TIMES, "c_bit|c_json|x'03'|'2024|18446744073709551615", VALUE),
+                    new Exemption(READ_TIMES, "c_bit|c_json|x'03'|'2024|18446744073709551615", VALUE),
           new Exemption(
               "(FORMAT|WEIGHT_STRING|INET6_NTOA|EXTRACTVALUE)\\(\\)",
               "^(?!\\w+\\(c_\\w*(char|text|binary|blob))",

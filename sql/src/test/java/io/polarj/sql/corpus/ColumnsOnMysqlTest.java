@@ -112,7 +112,7 @@ class ColumnsOnMysqlTest {
         }
         pairs.stream()
             .filter(pair -> !ColumnRules.agree(form, pair))
-            .limit(5)
+            .limit(10)
             .forEach(pair -> wrong.add(form.name() + ": " + pair));
       }
     }

@@ -72,7 +72,7 @@ final class JdbcClient implements AutoCloseable {
     String columns =
         Operand.COLUMNS.stream().map(c -> c.name() + " " + c.type()).collect(joining(", "));
     String row = Operand.COLUMNS.stream().map(Operand::value).collect(joining(", "));
-    run(List.of("DROP DATABASE IF EXISTS " + database, "CREATE DATABASE " + database));
+    run(List.of("DROP DATABASE IF EXISTS " + database, "CREATE DATABASE " + database + " CHARSET utf8mb4"));
     connection.setCatalog(database);
     run(
         List.of(

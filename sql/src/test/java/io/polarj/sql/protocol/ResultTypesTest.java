@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -34,7 +35,8 @@ class ResultTypesTest {
       statement.execute(
           """
           CREATE TABLE t (id INT PRIMARY KEY, state TINYINT(1), a TINYTEXT, b TEXT, c MEDIUMTEXT,
-            mode ENUM('on', 'off') CHARSET binary, name VARCHAR(30))\
+            mode ENUM('on', 'off') CHARSET binary, name VARCHAR(30),
+            stamp TIMESTAMP DEFAULT CURRENT_TIMESTAMP)\
           """);
       statement.execute("INSERT INTO t (id, state, mode) VALUES (1, 3, 'on')");
       statement.execute(
@@ -72,6 +74,26 @@ class ResultTypesTest {
       try (Connection connection = connectorJ(options)) {
         assertThat(value(connection, query)).isEqualTo(3);
         assertThat(value(connection, "SELECT state FROM t")).isEqualTo(true);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SELECT state + 1 FROM t                                | java.lang.Long
+          SELECT state + 1 FROM t GROUP BY 1                     | java.lang.Integer
+          SELECT * FROM (SELECT 1) d                             | java.lang.Integer
+          SELECT LAG(id, 0) OVER () FROM t                       | java.lang.Long
+          SELECT COALESCE(stamp, stamp) FROM t                   | java.sql.Timestamp
+          SELECT NULLIF(stamp, 0) FROM t                         | java.lang.String
+          """)
+  void anExpressionHasMysqlsClass(String query, Class<?> expected) throws SQLException {
+    for (String options : new String[] {"", "useServerPrepStmts=true"}) {
+      try (Connection connection = connectorJ(options)) {
+        assertThat(value(connection, query)).isInstanceOf(expected);
       }
     }
   }

@@ -105,7 +105,11 @@ public final class ReportedTypes {
   }
 
   private List<ReportedType> all(List<SqlNode> expressions, Columns columns) {
-    return expressions.stream().map(expression -> of(expression, columns)).toList();
+    List<ReportedType> types = new ArrayList<>(expressions.size());
+    for (SqlNode expression : expressions) { // A stream would need several frames for each level.
+      types.add(of(expression, columns));
+    }
+    return types;
   }
 
   private Collation collation(ColumnType values) {

@@ -42,10 +42,11 @@ final class StringLengths {
   private static long length(Call call) {
     return switch (call.name()) {
       case "UPPER", "UCASE", "LOWER", "LCASE", "LTRIM", "RTRIM", "REVERSE" -> call.length(0);
-      case "SUBSTRING_INDEX", "REGEXP_SUBSTR", "JSON_UNQUOTE", "BINARY", "COLLATE" ->
+      case "SUBSTRING_INDEX", "JSON_UNQUOTE", "BINARY", "COLLATE" ->
           call.length(0);
       case "~", "<<", ">>" -> call.length(0);
       case "&", "|", "^" -> Math.max(call.length(0), call.length(1));
+      case "REGEXP_SUBSTR" -> call.first().characters();
       case "TRIM" -> call.length(2);
       case "LEFT", "RIGHT" -> limited(call.length(0), call, 1);
       case "SUBSTRING" -> limited(fromPosition(call), call, 2);

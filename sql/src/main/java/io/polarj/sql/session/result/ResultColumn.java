@@ -66,15 +66,10 @@ public record ResultColumn(
     return (flags & EXPRESSION) == 0 ? reported.asOperand() : reported;
   }
 
-  /** The reported type in a view or derived table that MySQL merges into its query. */
-  public ReportedType merged() {
-    return reported.code() == ReportedType.Code.JSON ? asOperand() : reported;
-  }
-
   /** The reported type after the values have passed through a temporary table. */
   public ReportedType buffered() {
     if ((flags & EXPRESSION) == 0) {
-      return reported;
+      return reported.code() == ReportedType.Code.JSON ? reported.asStored() : reported;
     }
     return (flags & KEEPS_TYPE) != 0 && reported.isNumber() ? reported : reported.buffered();
   }

@@ -200,6 +200,13 @@ public record ReportedType(
     return new ReportedType(code, bytes, NumericTypes.FLOATING_SCALE, false, collation);
   }
 
+  /** This type of a column that is read through a view or a variable, which make JSON text. */
+  public ReportedType indirect() {
+    return code == Code.JSON
+        ? new ReportedType(code, length, decimals, false, Collation.UTF8MB4_BIN)
+        : this;
+  }
+
   /** This type of an expression after its values have passed through a temporary table. */
   public ReportedType buffered() {
     return switch (code) {
