@@ -38,7 +38,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /** Binds one validated SELECT. Single-use. */
@@ -86,8 +85,8 @@ final class SelectBinder {
     } else {
       select.getSelectList().forEach(item -> bindItem((SqlCall) item, binder));
     }
-    if (top && from != null && !(select instanceof OrderedRows) && alwaysBuffers()) {
-      reportBuffered();
+    if (top && from != null && !(select instanceof OrderedRows)) {
+      TemporaryTableUse.report(select, from, grouping != null, projected, fields);
     }
     RexNode having = select.getHaving() == null ? null : binder.condition(select.getHaving());
     List<RelFieldCollation> order = new ArrayList<>();
@@ -252,36 +251,6 @@ final class SelectBinder {
   private Optional<ReportedType> reportedColumn(SqlIdentifier name) {
     int field = output.find(ColumnName.of(name));
     return field < 0 ? Optional.empty() : Optional.of(from.field(field).origin().asOperand());
-  }
-
-  /** Reports the types that MySQL's temporary table would give the items that are not constant. */
-  private void reportBuffered() {
-    for (int i = 0; i < fields.size(); i++) {
-      if (Expressions.hasWindow(select.getSelectList().get(i))
-          || !Volatility.isConstant(projected.get(i))) {
-        fields.set(i, fields.get(i).reportedAs(fields.get(i).origin().buffered()));
-      }
-    }
-  }
-
-  /**
-   * Whether MySQL passes the rows through a temporary table in every plan. It needs one for
-   * windows, and to find the groups or duplicates of an expression, unless that has an index.
-   */
-  private boolean alwaysBuffers() {
-    if (Expressions.hasWindow(select.getSelectList())
-        || (select.getOrderList() != null && Expressions.hasWindow(select.getOrderList()))) {
-      return true;
-    }
-    List<SqlNode> keys = new ArrayList<>(select.getGroup() == null ? List.of() : select.getGroup());
-    if (select.isDistinct() && grouping == null) {
-      select.getSelectList().forEach(item -> keys.add(SqlUtil.stripAs(item)));
-    }
-    return keys.stream()
-        .anyMatch(key ->
-            key instanceof SqlCall
-                && key.getKind() != SqlKind.ROLLUP
-                && Expressions.readsColumn(key));
   }
 
   /** Aggregation gives a column NULLs only in a row that stands for no group or for several. */

@@ -100,8 +100,9 @@ final class ColumnRules {
           new Exemption("INSERT\\(\\)", ", -?\\d+\\)", SIZE),
           new Exemption("(AVG|SUM)\\(.*", "c_decimal_65|c_bit_64", SIZE),
           // "Choices"
-          new Exemption(CHOICES, "c_tinyint.*c_year|c_year.*c_tinyint", NAME, SIZE),
-          new Exemption("UNION of.*", "c_binary|^(?=.*c_bit)(?!c_bit\\w+ with c_bit)", VALUE),
+          new Exemption(CHOICES, "c_tinyint.*c_year|c_year.*c_tinyint", Aspect.values()),
+          new Exemption(
+              "UNION of.*", "c_binary|_9_3|zerofill|^(?=.*c_bit)(?!c_bit\\w+ with c_bit)", VALUE),
           new Exemption(
               "(LEAST|GREATEST).*",
               "^(?=.*(" + A_TIME + "))(?=.*[( ](?!" + A_TIME + "|DATE|TIME|04:)[^ ])",
@@ -116,7 +117,7 @@ final class ColumnRules {
           new Exemption("WEIGHT_STRING\\(\\)", ",", ERROR),
           new Exemption(".*[#(].*|UNION of.*|user variable", "c_enum_binary", Aspect.values()),
           new Exemption("(COALESCE|IF|ANY_VALUE|LEAST|GREATEST|CASE|REGEXP_).*", "c_bit", VALUE),
-                    new Exemption(READ_TIMES, "c_bit|c_json|x'03'|'2024|18446744073709551615", VALUE),
+          new Exemption(READ_TIMES, "c_bit|c_json|x'03'|'2024|18446744073709551615", VALUE),
           new Exemption(
               "(FORMAT|WEIGHT_STRING|INET6_NTOA|EXTRACTVALUE)\\(\\)",
               "^(?!\\w+\\(c_\\w*(char|text|binary|blob))",

@@ -72,7 +72,10 @@ final class JdbcClient implements AutoCloseable {
     String columns =
         Operand.COLUMNS.stream().map(c -> c.name() + " " + c.type()).collect(joining(", "));
     String row = Operand.COLUMNS.stream().map(Operand::value).collect(joining(", "));
-    run(List.of("DROP DATABASE IF EXISTS " + database, "CREATE DATABASE " + database + " CHARSET utf8mb4"));
+    run(
+        List.of(
+            "DROP DATABASE IF EXISTS " + database,
+            "CREATE DATABASE " + database + " CHARSET utf8mb4"));
     connection.setCatalog(database);
     run(
         List.of(
@@ -103,8 +106,8 @@ final class JdbcClient implements AutoCloseable {
         reports.add(
             new Report(
                 value == null || value instanceof Exception
-                    ? columns.getColumnClassName(i)
-                    : value.getClass().getName(),
+                    ? columns.getColumnClassName(i).replace("[B", "byte[]")
+                    : value.getClass().getTypeName(),
                 text(value),
                 columns.getColumnTypeName(i),
                 columns.isSigned(i),

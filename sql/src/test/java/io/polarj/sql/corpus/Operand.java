@@ -48,7 +48,12 @@ record Operand(TypeKind kind, String name, String type, String value) {
       case YEAR -> variants(kind, "2024", "");
       case CHAR -> variants(kind, "'3'", "(5)");
       case VARCHAR ->
-          variants(kind, "'3'", "(20)", "(9) CHARSET latin1", "(600) CHARSET utf8mb4 COLLATE utf8mb4_bin");
+          variants(
+              kind,
+              "'3'",
+              "(20)",
+              "(9) CHARSET latin1",
+              "(600) CHARSET utf8mb4 COLLATE utf8mb4_bin");
       case TEXT -> variants(kind, "'3'", "", " CHARSET latin1");
       case TINYTEXT, MEDIUMTEXT, LONGTEXT, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB ->
           variants(kind, "'3'", "");

@@ -42,8 +42,7 @@ final class StringLengths {
   private static long length(Call call) {
     return switch (call.name()) {
       case "UPPER", "UCASE", "LOWER", "LCASE", "LTRIM", "RTRIM", "REVERSE" -> call.length(0);
-      case "SUBSTRING_INDEX", "JSON_UNQUOTE", "BINARY", "COLLATE" ->
-          call.length(0);
+      case "SUBSTRING_INDEX", "JSON_UNQUOTE", "BINARY", "COLLATE" -> call.length(0);
       case "~", "<<", ">>" -> call.length(0);
       case "&", "|", "^" -> Math.max(call.length(0), call.length(1));
       case "REGEXP_SUBSTR" -> call.first().characters();

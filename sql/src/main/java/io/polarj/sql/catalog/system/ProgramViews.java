@@ -61,7 +61,7 @@ final class ProgramViews {
         routine.name(),
         routine.kind().name(),
         routine.kind() == RoutineKind.FUNCTION
-            ? TypeColumns.values(Programs.of(routine).result().type())
+            ? TypeColumns.ofRoutine(Programs.of(routine).result().type())
             : TypeColumns.absent(),
         "SQL",
         routine.source().body(),
@@ -90,7 +90,7 @@ final class ProgramViews {
               0L,
               null,
               null,
-              TypeColumns.values(program.result().type()),
+              TypeColumns.ofRoutine(program.result().type()),
               routine.kind().name()));
     }
     long position = 0;
@@ -102,7 +102,7 @@ final class ProgramViews {
               ++position,
               parameter.mode().name(),
               variable.name(),
-              TypeColumns.values(variable.type()),
+              TypeColumns.ofRoutine(variable.type()),
               routine.kind().name()));
     }
     return rows.stream();

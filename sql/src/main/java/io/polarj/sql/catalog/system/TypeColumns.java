@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The columns that describe a data type in COLUMNS, ROUTINES and PARAMETERS. */
 final class TypeColumns {
+  private static final int SCALE = 4;
+
   private TypeColumns() {}
 
   /** Builds a row in which each list is replaced by its elements. */
@@ -51,6 +53,15 @@ final class TypeColumns {
         MySqlTypes.isText(type.kind()) ? charset.sqlName() : null,
         TableDescription.collationName(type),
         TypeText.full(type));
+  }
+
+  /** For a routine's parameter or result, where every type with a precision has a scale. */
+  static List<Object> ofRoutine(ColumnType type) {
+    List<Object> values = values(type);
+    if (precision(type) != null) {
+      values.set(SCALE, (long) type.scale());
+    }
+    return values;
   }
 
   private static boolean isText(ColumnType type) {
