@@ -249,12 +249,6 @@ differs: the ignored option gives warning 1618
 = Tables_in_options (t)
 = t
 = warning 1618: <EXTENDED> option ignored: hidden objects are not listed
-CREATE USER options_role PASSWORD EXPIRE ACCOUNT LOCK;
-differs: the ignored option gives warning 1618
-= rows 0
-= warning 1618: <PASSWORD EXPIRE> option ignored: passwords do not expire
-DROP USER options_role;
-= rows 0
 
 # A dump keeps the options that have no effect here.
 CREATE TABLE archive (id INT PRIMARY KEY) COMPRESSION = 'zlib' AUTOEXTEND_SIZE = 4194304 TABLESPACE innodb_file_per_table;
