@@ -27,6 +27,10 @@ public enum SpatialError implements ErrorCode {
       "Parameter %s exceeds the maximum number of points in a geometry (%d) in function %s."),
   SRS_NOT_FOUND_WARNING(3519, "01000", "There's no spatial reference system with SRID %d."),
   SRS_NOT_FOUND(3548, "SR001", "There's no spatial reference system with SRID %d."),
+  DATASET_NOT_FOUND(
+      3548,
+      "SR001",
+      "The EPSG dataset is not installed, so only SRIDs 0, 3857 and 4326 exist, without units or transformations. Restore the sis-epsg jar in the directory lib, and restart the node."),
   OPTION_KEY(3558, "22023", "Invalid option key '%s' in function %s."),
   OPTION_VALUE(3559, "22023", "Invalid value '%s' for option '%s' in function '%s'."),
   OPTION_PAIR(3560, "22023", "The string '%s' is not a valid key = value pair in function %s."),

@@ -1,6 +1,7 @@
 package io.polarj.sql.catalog.system;
 
 import io.polarj.sql.value.geometry.srs.EpsgSystem;
+import io.polarj.sql.value.geometry.srs.ReferenceSystems;
 import io.polarj.sql.value.geometry.srs.Units;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ final class SpatialViews {
     if (srid == null) {
       return null;
     }
-    return srid == 0 ? "" : EpsgSystem.find(srid.intValue()).map(EpsgSystem::name).orElse(null);
+    return ReferenceSystems.name(srid.intValue());
   }
 
   private static Row system(EpsgSystem system) {

@@ -2,22 +2,36 @@ package io.polarj.sql.value.geometry.srs;
 
 import io.polarj.sql.value.geometry.srs.EpsgTables.Row;
 import io.polarj.sql.value.geometry.srs.EpsgTables.Table;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** The Helmert transformations from geographic systems to WGS 84. Thread-safe. */
+/**
+ * The Helmert transformations from geographic systems to WGS 84. EPSG defines several for an older
+ * datum, each fitted to another region. The one that MySQL uses applies everywhere, so that both
+ * compute the same coordinates. Thread-safe.
+ */
 @NullMarked
 final class DatumShifts {
   private static final int TRANSLATION = 9603;
   private static final int POSITION_VECTOR = 9606;
   private static final int COORDINATE_FRAME = 9607;
+
+  /** A rotation about a local point. MySQL ignores that point, and rotates about the geocentre. */
+  private static final int MOLODENSKY_BADEKAS = 9636;
+
   private static final int FIRST_PARAMETER = 8605;
   private static final int WGS_84_DATUM = 6326;
 
@@ -26,21 +40,39 @@ final class DatumShifts {
     static final Shift NONE = new Shift(Collections.nCopies(7, 0.0));
   }
 
-  private static final Map<Integer, Set<Shift>> BY_SRID =
-      EpsgTables.rows(Table.OPERATION)
-          .filter(DatumShifts::isShift)
-          .collect(
-              Collectors.groupingBy(
-                  operation -> operation.code("source"),
-                  Collectors.mapping(DatumShifts::shift, Collectors.toSet())));
+  private static final Map<Integer, Shift> BY_SRID = load();
 
   private DatumShifts() {}
 
-  /** Older datums have several shifts, each fitted to another region. */
-  static Set<Shift> of(EpsgSystem system) {
-    return isWgs84(system)
-        ? Set.of(Shift.NONE)
-        : BY_SRID.getOrDefault(system.base().srid(), Set.of());
+  /** Null if the system's datum cannot be converted. */
+  static @Nullable Shift of(EpsgSystem system) {
+    return isWgs84(system) ? Shift.NONE : BY_SRID.get(system.base().srid());
+  }
+
+  private static Map<Integer, Shift> load() {
+    Map<Integer, Shift> shifts = new HashMap<>();
+    EpsgTables.rows(Table.OPERATION)
+        .filter(DatumShifts::isShift)
+        .collect(
+            Collectors.groupingBy(
+                operation -> operation.code("source"),
+                Collectors.mapping(DatumShifts::shift, Collectors.toSet())))
+        .forEach((srid, candidates) -> {
+          if (candidates.size() == 1) {
+            shifts.put(srid, candidates.iterator().next());
+          }
+        });
+    Properties chosen = new Properties();
+    try (InputStream in = DatumShifts.class.getResourceAsStream("datum-shifts.properties")) {
+      chosen.load(in);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the table of datum shifts", e);
+    }
+    for (String srid : chosen.stringPropertyNames()) {
+      int code = Integer.parseInt(chosen.getProperty(srid));
+      shifts.put(Integer.valueOf(srid), shift(EpsgTables.rows(Table.OPERATION, code).getFirst()));
+    }
+    return shifts;
   }
 
   static boolean isWgs84(EpsgSystem system) {
@@ -56,12 +88,16 @@ final class DatumShifts {
   }
 
   private static Shift shift(Row operation) {
-    int sense = operation.code("method") == COORDINATE_FRAME ? -1 : 1;
+    int method = operation.code("method");
+    int sense = method == COORDINATE_FRAME || method == MOLODENSKY_BADEKAS ? -1 : 1;
     List<Double> values = new ArrayList<>(Shift.NONE.values);
     for (Row parameter : EpsgTables.rows(Table.VALUE, operation.code("code"))) {
       int i = parameter.code("parameter") - FIRST_PARAMETER;
-      double value = Units.standard(parameter, "value") * (i < 3 ? 1 : i < 6 ? sense * 3600 : 1e6);
-      values.set(i, new BigDecimal(value, new MathContext(13)).doubleValue());
+      if (i < values.size()) {
+        double value =
+            Units.standard(parameter, "value") * (i < 3 ? 1 : i < 6 ? sense * 3600 : 1e6);
+        values.set(i, new BigDecimal(value, new MathContext(13)).doubleValue());
+      }
     }
     return new Shift(List.copyOf(values));
   }

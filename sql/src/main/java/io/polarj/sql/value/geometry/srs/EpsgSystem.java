@@ -118,6 +118,12 @@ public final class EpsgSystem {
     return Units.standard(ellipsoid(), "major");
   }
 
+  /** In metres. */
+  double semiMinorAxis() {
+    double inverse = inverseFlattening();
+    return inverse == 0 ? semiMajorAxis() : semiMajorAxis() - semiMajorAxis() / inverse;
+  }
+
   /** Zero for a sphere. */
   double inverseFlattening() {
     Row ellipsoid = ellipsoid();

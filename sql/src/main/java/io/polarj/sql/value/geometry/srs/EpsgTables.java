@@ -1,5 +1,6 @@
 package io.polarj.sql.value.geometry.srs;
 
+import io.polarj.sql.error.SpatialError;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tables of the EPSG Geodetic Parameter Dataset that define reference systems. Apache SIS ships
  * the dataset as a script of INSERT statements, with one row per line. It is read when this class
- * is first used. Thread-safe.
+ * is first used. Its licence is not open source, so an operator may have removed it. Thread-safe.
  */
 @NullMarked
 final class EpsgTables {
@@ -78,25 +78,36 @@ final class EpsgTables {
     }
   }
 
+  /** Empty if the dataset is not installed. */
   private static final Map<Table, Map<Integer, List<Row>>> TABLES = load();
 
   private EpsgTables() {}
 
   static List<Row> rows(Table table, int key) {
-    return Objects.requireNonNull(TABLES.get(table)).getOrDefault(key, List.of());
+    return table(table).getOrDefault(key, List.of());
   }
 
   /** All rows, ordered by their key. */
   static Stream<Row> rows(Table table) {
-    return Objects.requireNonNull(TABLES.get(table)).values().stream().flatMap(List::stream);
+    return table(table).values().stream().flatMap(List::stream);
+  }
+
+  /** An unknown system would pass for a Cartesian one, so a missing dataset is an error. */
+  private static Map<Integer, List<Row>> table(Table table) {
+    Map<Integer, List<Row>> rows = TABLES.get(table);
+    if (rows == null) {
+      throw SpatialError.DATASET_NOT_FOUND.with();
+    }
+    return rows;
   }
 
   private static Map<Table, Map<Integer, List<Row>>> load() {
     Map<Table, Map<Integer, List<Row>>> tables = new EnumMap<>(Table.class);
     Map<String, String> strings = new HashMap<>();
-    InputStream script =
-        Objects.requireNonNull(
-            EpsgTables.class.getResourceAsStream(SCRIPT), "sis-epsg is not on the class path");
+    InputStream script = EpsgTables.class.getResourceAsStream(SCRIPT);
+    if (script == null) {
+      return tables;
+    }
     try (var lines = new BufferedReader(new InputStreamReader(script, StandardCharsets.UTF_8))) {
       Table table = null;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {

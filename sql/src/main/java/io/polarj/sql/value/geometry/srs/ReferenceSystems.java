@@ -32,6 +32,16 @@ public final class ReferenceSystems {
     };
   }
 
+  /** Null if the SRID is unknown. */
+  public static @Nullable String name(int srid) {
+    return switch (srid) {
+      case 0 -> "";
+      case 3857 -> "WGS 84 / Pseudo-Mercator";
+      case 4326 -> "WGS 84";
+      default -> EpsgSystem.find(srid).map(EpsgSystem::name).orElse(null);
+    };
+  }
+
   /** Fails with error 3548 if the SRID is unknown. */
   public static ReferenceSystem get(int srid) {
     ReferenceSystem system = find(srid);

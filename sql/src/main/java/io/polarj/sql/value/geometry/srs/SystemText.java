@@ -7,7 +7,6 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,15 +42,15 @@ final class SystemText {
             system.ellipsoid(),
             number(system.semiMajorAxis()),
             number(system.inverseFlattening()));
-    Set<DatumShifts.Shift> shifts = DatumShifts.of(system);
-    if (shifts.size() != 1 || DatumShifts.isWgs84(system)) {
+    DatumShifts.Shift shift = DatumShifts.of(system);
+    if (shift == null || DatumShifts.isWgs84(system)) {
       return clause("DATUM", system.datum(), spheroid);
     }
-    String shift =
-        shifts.iterator().next().values().stream()
+    String values =
+        shift.values().stream()
             .map(SystemText::number)
             .collect(Collectors.joining(",", "TOWGS84[", "]"));
-    return clause("DATUM", system.datum(), spheroid, shift);
+    return clause("DATUM", system.datum(), spheroid, values);
   }
 
   /** Angles have the unit of the base system, and lengths that of the projected one. */

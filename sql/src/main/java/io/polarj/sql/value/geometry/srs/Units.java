@@ -1,5 +1,6 @@
 package io.polarj.sql.value.geometry.srs;
 
+import com.google.common.base.Suppliers;
 import io.polarj.sql.error.SpatialError;
 import io.polarj.sql.value.geometry.srs.EpsgTables.Row;
 import io.polarj.sql.value.geometry.srs.EpsgTables.Table;
@@ -7,6 +8,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Units of measure. */
@@ -20,30 +22,30 @@ public final class Units {
   /** A unit that ST_Distance and ST_Length accept. */
   public record Length(String name, double metres) {}
 
-  /** Loaded on first use. */
-  private static final class Lengths {
-    static final SortedMap<String, Length> BY_NAME = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-    static {
-      EpsgTables.rows(Table.UNIT)
-          .filter(unit -> unit.text("type").equals("length"))
-          .map(unit -> new Length(unit.text("name"), factor(unit)))
-          .filter(unit -> !unit.name.contains(" per ") && !unit.name.startsWith("Bin width"))
-          .forEach(unit -> BY_NAME.put(unit.name, unit));
-    }
-  }
+  private static final Supplier<SortedMap<String, Length>> LENGTHS =
+      Suppliers.memoize(Units::loadLengths);
 
   private Units() {}
 
+  private static SortedMap<String, Length> loadLengths() {
+    SortedMap<String, Length> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    EpsgTables.rows(Table.UNIT)
+        .filter(unit -> unit.text("type").equals("length"))
+        .map(unit -> new Length(unit.text("name"), factor(unit)))
+        .filter(unit -> !unit.name.contains(" per ") && !unit.name.startsWith("Bin width"))
+        .forEach(unit -> byName.put(unit.name, unit));
+    return byName;
+  }
+
   public static List<Length> lengths() {
-    return List.copyOf(Lengths.BY_NAME.values());
+    return List.copyOf(LENGTHS.get().values());
   }
 
   public static double metres(String name) {
     if (name.equals("metre")) {
       return 1;
     }
-    Length unit = Lengths.BY_NAME.get(name);
+    Length unit = LENGTHS.get().get(name);
     if (unit == null) {
       throw SpatialError.UNIT_NOT_FOUND.with(name);
     }
