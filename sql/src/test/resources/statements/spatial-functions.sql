@@ -489,9 +489,42 @@ SELECT srid, ROUND(ST_X(p), 3) x, ROUND(ST_Y(p), 3) y, ROUND(ST_Latitude(ST_Tran
 SELECT ROUND(ST_X(ST_Transform(ST_GeomFromText('POINT(23.7 38)', 4326, 'axis-order=long-lat'), 4121)), 8) a;
 = a
 = 37.99740074
-SELECT ST_AsText(ST_Transform(ST_GeomFromText('POINT(13.4 52.5)', 4326, 'axis-order=long-lat'), 4230)) a;
-differs: EPSG has several shifts for this datum, and MySQL picks one of them
-= error 1235 42000: This version of PolarJ doesn't yet support 'ST_Transform between European Datum 1950 and another datum, for which EPSG defines several regional shifts'
+SELECT ROUND(ST_X(ST_Transform(ST_GeomFromText('POINT(13.4 52.5)', 4326, 'axis-order=long-lat'), 4230)), 6) a;
+= a
+= 52.50069
+# National grids, to a metre.
+CREATE TABLE grid (srid INT PRIMARY KEY, lon DOUBLE, lat DOUBLE);
+= rows 0
+INSERT INTO grid VALUES (27700, -0.12, 51.5), (28992, 4.9, 52.4), (31467, 9.2, 48.8), (2056, 8.5, 47.4), (26918, -74, 40.7),
+    (2048, 18.4, -33.9), (27200, 174.8, -41.3), (5880, -47.9, -15.8), (6247, -74.1, 4.6), (3068, 13.4, 52.5), (3078, -85, 44);
+= rows 12
+SELECT srid, ROUND(ST_X(p)) x, ROUND(ST_Y(p)) y, ROUND(ST_Latitude(ST_Transform(p, 4326)), 5) lat
+    FROM (SELECT srid, ST_Transform(ST_SRID(POINT(lon, lat), 4326), srid) p FROM grid) t ORDER BY srid;
+= srid | x | y | lat
+= 2048 | 55496 | 3752731 | -33.9
+= 2056 | 2680120 | 1250450 | 47.4
+= 3068 | 24691 | 19232 | 52.5
+= 3078 | 580017 | 383670 | 44
+= 5880 | 5653464 | 8243016 | -15.8
+= 6247 | 97507 | 100417 | 4.6
+= 26918 | 584481 | 4505936 | 40.7
+= 27200 | 2660722 | 5988090 | -41.3
+= 27700 | 530591 | 179571 | 51.5
+= 28992 | 121842 | 490352 | 52.4
+= 31467 | 3514769 | 5406965 | 48.8
+SELECT ROUND(ST_Longitude(ST_Transform(ST_GeomFromText('POINT(-46 -67.5)', 4161), 4326)), 5) a;
+= a
+= -67.4996
+SELECT ST_AsText(ST_Transform(ST_SRID(POINT(32500000, 5500000), 25832), 4326)) easting_with_zone;
+= easting_with_zone
+= NULL
+SELECT ST_Contains(ST_Buffer(ST_GeomFromText('LINESTRING(0 0,30 0,60 0,60 30,60 60,30 60,0 60,0 30,0 0)'), 100), POINT(30, 30)) middle;
+= middle
+= 1
+SELECT MAX(POINT(lon, lat)) FROM grid;
+= error 1210 HY000: Incorrect arguments to max
+SELECT SUM(POINT(lon, lat)) OVER () FROM grid;
+= error 1210 HY000: Incorrect arguments to sum
 SELECT ROUND(ST_Distance(ST_GeomFromText('POINT(0 0)', 4326, 'axis-order=long-lat'), ST_GeomFromText('POINT(180 0)', 4326, 'axis-order=long-lat'))) a;
 differs: the shortest way leads over a pole, which MySQL's approximation misses
 = a

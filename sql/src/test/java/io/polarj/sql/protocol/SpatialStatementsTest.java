@@ -128,9 +128,7 @@ class SpatialStatementsTest {
   @Test
   void quadraticWorkNeverReachesJts() throws SQLException {
     defineTangle(5000, 0);
-    for (String call :
-        List.of(
-            "ST_Union(@g, @g)", "ST_Touches(@g, @g)", "ST_IsSimple(@g)", "ST_Buffer(@g, 0.01)")) {
+    for (String call : List.of("ST_Union(@g, @g)", "ST_Touches(@g, @g)", "ST_IsSimple(@g)")) {
       assertThat(client.error("DO " + call)).as(call).isEqualTo(UNSUPPORTED);
     }
   }
@@ -143,6 +141,7 @@ class SpatialStatementsTest {
     for (String function : List.of("ST_Union", "ST_Touches", "ST_FrechetDistance")) {
       assertThat(client.error("SELECT " + function + "(@g, @g)")).as(function).isEqualTo(TIMED_OUT);
     }
+    assertThat(client.error("SELECT ST_Buffer(ST_SRID(@g, 0), 1e-5)")).isIn(TIMED_OUT, OVER_LIMIT);
   }
 
   @Test

@@ -324,6 +324,11 @@ final class ExpressionTypes {
 
   private ColumnType aggregate(String name, SqlNode argument) {
     ColumnType type = column(argument);
+    if (type.kind() == TypeKind.GEOMETRY
+        && !name.equals("ANY_VALUE")
+        && !name.equals("ST_COLLECT")) {
+      throw SqlError.WRONG_ARGUMENTS.with(name.toLowerCase(Locale.ROOT));
+    }
     ColumnType number = number(argument);
     boolean exact = number.kind() != TypeKind.DOUBLE;
     return switch (name) {

@@ -10,7 +10,7 @@ import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.geometry.GeometryType;
-import io.polarj.sql.value.geometry.analysis.Assembly;
+import io.polarj.sql.value.geometry.analysis.ConvexHulls;
 import io.polarj.sql.value.geometry.analysis.LineWalk;
 import io.polarj.sql.value.geometry.analysis.SetOperation;
 import io.polarj.sql.value.geometry.analysis.Shape;
@@ -27,7 +27,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
-import org.locationtech.jts.geom.Polygon;
 
 /** Functions that validate a geometry, or derive a new one from it. */
 @NullMarked
@@ -48,7 +47,9 @@ final class OperatorFunctions {
     }
     cartesian("ST_ENVELOPE", (_, shape) -> envelope(shape));
     cartesian("ST_CENTROID", (_, shape) -> shape.isEmpty() ? null : shape.geometry().getCentroid());
-    cartesian("ST_CONVEXHULL", OperatorFunctions::convexHull);
+    cartesian(
+        "ST_CONVEXHULL",
+        (call, shape) -> shape.isEmpty() ? null : new ConvexHulls(call.budget()).of(shape));
     define("ST_SIMPLIFY", GEOMETRY, WITH_NUMBER, OperatorFunctions::simplify);
     define("ST_ISVALID", MySqlTypes.TRUTH, ONE, call -> Truth.of(test(call, Validity::isValid)));
     define("ST_ISSIMPLE", MySqlTypes.TRUTH, ONE, call -> Truth.of(test(call, Validity::isSimple)));
@@ -91,17 +92,6 @@ final class OperatorFunctions {
     return shape.isEmpty()
         ? Geometries.FACTORY.createGeometryCollection()
         : Geometries.rectangle(shape.geometry().getEnvelopeInternal());
-  }
-
-  /** MySQL starts at the lowest of the leftmost vertices. */
-  private static @Nullable Geometry convexHull(SpatialCall call, Shape shape) {
-    if (shape.isEmpty()) {
-      return null;
-    }
-    Geometry hull = shape.geometry().convexHull().norm();
-    return hull instanceof Polygon polygon
-        ? new Assembly(call.space(shape)).oriented(polygon)
-        : hull;
   }
 
   private static byte @Nullable [] simplify(SpatialCall call) {

@@ -3,6 +3,7 @@ package io.polarj.sql.value.geometry.analysis;
 import java.util.Comparator;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
 
 /** An axis-parallel box in space. Boxes in the plane have z = 0. */
 @NullMarked
@@ -13,6 +14,11 @@ record Box(double minX, double minY, double minZ, double maxX, double maxY, doub
 
   static Box of(Coordinate point) {
     return of(point.x, point.y, 0);
+  }
+
+  static Box of(Envelope envelope) {
+    return new Box(
+        envelope.getMinX(), envelope.getMinY(), 0, envelope.getMaxX(), envelope.getMaxY(), 0);
   }
 
   Box union(Box other) {

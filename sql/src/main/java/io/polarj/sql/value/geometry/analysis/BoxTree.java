@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,21 +51,32 @@ final class BoxTree<T> {
 
   /** Visits the items whose boxes intersect the given one. */
   void search(Box query, Budget budget, Consumer<T> visitor) {
+    anyMatch(
+        query,
+        budget,
+        item -> {
+          visitor.accept(item);
+          return false;
+        });
+  }
+
+  /** Tests the items whose boxes intersect the given one, until one passes. */
+  boolean anyMatch(Box query, Budget budget, Predicate<T> test) {
     if (!box.intersects(query)) {
-      return;
+      return false;
     }
     budget.step();
-    if (children.isEmpty()) {
-      for (Entry<T> entry : entries) {
-        if (entry.box.intersects(query)) {
-          budget.step();
-          visitor.accept(entry.item);
+    for (Entry<T> entry : entries) {
+      if (entry.box.intersects(query)) {
+        budget.step();
+        if (test.test(entry.item)) {
+          return true;
         }
       }
     }
-    for (BoxTree<T> child : children) {
-      child.search(query, budget, visitor);
-    }
+    return !children.isEmpty()
+        && (children.getFirst().anyMatch(query, budget, test)
+            || children.getLast().anyMatch(query, budget, test));
   }
 
   /**

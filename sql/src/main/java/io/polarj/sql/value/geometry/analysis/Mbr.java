@@ -44,6 +44,12 @@ public record Mbr(Range x, Range y, boolean geographic) {
         false);
   }
 
+  /** The boxes of two rectangles intersect if the rectangles do. */
+  Box box() {
+    Range span = geographic && x.max >= 180 ? Range.ALL_LONGITUDES : x;
+    return new Box(span.min, y.min, 0, span.max, y.max, 0);
+  }
+
   public boolean intersects(Mbr other) {
     return onBothAxes(other, Range::intersects);
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.geom.Dimension;
 import org.locationtech.jts.geom.Envelope;
@@ -17,7 +18,6 @@ import org.locationtech.jts.geom.TopologyException;
 import org.locationtech.jts.noding.snap.SnappingNoder;
 import org.locationtech.jts.operation.overlayng.OverlayNG;
 import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
-import org.locationtech.jts.operation.relateng.RelatePredicate;
 
 /**
  * Set operations in the plane. JTS accepts only operands of one dimension, so a collection is split
@@ -34,6 +34,27 @@ record PlanarOverlay(Budget budget) {
   private record Layer(Geometry geometry, boolean merged) {}
 
   List<Geometry> apply(SetOperation operation, Shape a, Shape b) {
+    if (PlanarWork.isSmall(a.planar().size() + b.planar().size())
+        || a.parts().size() + b.parts().size() == 2) {
+      return applyAtOnce(operation, a, b);
+    }
+    Set<Geometry> first = Collections.newSetFromMap(new IdentityHashMap<>());
+    first.addAll(a.parts());
+    List<Geometry> results = new ArrayList<>();
+    for (List<Geometry> cluster :
+        Clusters.of(Stream.concat(a.parts().stream(), b.parts().stream()).toList(), budget)) {
+      List<Geometry> ofFirst = cluster.stream().filter(first::contains).toList();
+      List<Geometry> ofSecond = cluster.stream().filter(part -> !first.contains(part)).toList();
+      if (!ofFirst.isEmpty() && !ofSecond.isEmpty()) {
+        results.addAll(applyAtOnce(operation, a.withParts(ofFirst), b.withParts(ofSecond)));
+      } else if (operation.includes(ofSecond.isEmpty(), ofFirst.isEmpty())) {
+        results.addAll(union(cluster));
+      }
+    }
+    return results;
+  }
+
+  private List<Geometry> applyAtOnce(SetOperation operation, Shape a, Shape b) {
     List<Geometry> results = new ArrayList<>();
     switch (operation) {
       case UNION -> {
@@ -57,14 +78,8 @@ record PlanarOverlay(Budget budget) {
     return results.size() == 1 ? Geometries.parts(results.getFirst()) : union(results);
   }
 
-  /** The parts of the union. */
-  List<Geometry> union(List<Geometry> geometries) {
-    List<Geometry> parts = geometries.stream().flatMap(g -> Geometries.parts(g).stream()).toList();
-    if (parts.size() <= 1) {
-      return parts;
-    }
-    PlanarWork.admit(new PlanarIndex(parts, true), budget);
-    return Geometries.parts(OverlayNGRobust.union(parts));
+  private List<Geometry> union(List<Geometry> geometries) {
+    return new PlanarUnion(budget).of(geometries);
   }
 
   private List<Geometry> difference(Shape a, Shape b) {
@@ -98,13 +113,9 @@ record PlanarOverlay(Budget budget) {
     if (points.isEmpty() || !isMerged(other)) {
       return List.of();
     }
-    PlanarWork.admit(other.planar(), new PlanarIndex(points, false), budget);
-    return points.stream().filter(point -> covers(other, point)).toList();
-  }
-
-  private boolean covers(Shape shape, Geometry point) {
-    budget.step();
-    return shape.planar().prepared().evaluate(point, RelatePredicate.intersects());
+    return points.stream()
+        .filter(point -> other.planar().covers(point.getCoordinate(), budget))
+        .toList();
   }
 
   private List<Layer> layers(Shape shape) {
@@ -130,6 +141,7 @@ record PlanarOverlay(Budget budget) {
     PlanarWork.admit(
         new PlanarIndex(Geometries.parts(a.geometry), false),
         new PlanarIndex(Geometries.parts(b.geometry), false),
+        true,
         budget);
     return a.merged || b.merged
         ? snappedOverlay(a.geometry, b.geometry, operation)

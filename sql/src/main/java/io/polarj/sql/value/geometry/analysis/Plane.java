@@ -1,6 +1,7 @@
 package io.polarj.sql.value.geometry.analysis;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.algorithm.Orientation;
 import org.locationtech.jts.geom.Coordinate;
@@ -38,11 +39,7 @@ final class Plane extends Space {
 
   @Override
   boolean relate(Relation relation, Shape a, Shape b) {
-    if (a.planar().size() < b.planar().size()) {
-      return relate(relation.converse(), b, a);
-    }
-    PlanarWork.admit(a.planar(), b.planar(), budget);
-    return a.planar().prepared().evaluate(b.planar().geometry(), relation.predicate(a.dimension()));
+    return PlanarRelate.holds(relation, a, b, budget);
   }
 
   @Override
@@ -52,14 +49,28 @@ final class Plane extends Space {
 
   @Override
   boolean areValid(Shape polygons) {
-    PlanarWork.admit(polygons.planar(), budget);
-    return polygons.geometry().isValid();
+    return eachCluster(polygons, Geometry::isValid);
   }
 
   @Override
   boolean areSimple(Shape lines) {
-    PlanarWork.admit(lines.planar(), budget);
-    return lines.geometry().isSimple();
+    return eachCluster(lines, Geometry::isSimple);
+  }
+
+  private boolean eachCluster(Shape shape, Predicate<Geometry> test) {
+    if (shape.parts().size() == 1 || PlanarWork.isSmall(shape.planar().size())) {
+      PlanarWork.admit(shape.planar(), budget);
+      return test.test(shape.geometry());
+    }
+    for (List<Geometry> cluster : Clusters.of(shape.parts(), budget)) {
+      PlanarIndex index = new PlanarIndex(cluster, false);
+      budget.steps(index.size());
+      PlanarWork.admit(index, budget);
+      if (!test.test(index.geometry(budget))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   @Override

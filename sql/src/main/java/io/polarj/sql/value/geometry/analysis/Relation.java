@@ -1,9 +1,9 @@
 package io.polarj.sql.value.geometry.analysis;
 
 import org.jspecify.annotations.NullMarked;
+import org.locationtech.jts.geom.Dimension;
 import org.locationtech.jts.geom.IntersectionMatrix;
-import org.locationtech.jts.operation.relateng.RelatePredicate;
-import org.locationtech.jts.operation.relateng.TopologyPredicate;
+import org.locationtech.jts.geom.Location;
 
 /** The topological relations of the OpenGIS standard. Disjoint is the negation of INTERSECTS. */
 @NullMarked
@@ -26,19 +26,17 @@ public enum Relation {
     };
   }
 
-  Relation converse() {
-    return this == CONTAINS ? WITHIN : this == WITHIN ? CONTAINS : this;
-  }
-
-  TopologyPredicate predicate(int dimension) {
+  /** Whether no further intersection can change the result of {@link #holds}. */
+  boolean isDecidedBy(IntersectionMatrix matrix) {
+    boolean firstProtrudes = matrix.get(Location.INTERIOR, Location.EXTERIOR) != Dimension.FALSE;
+    boolean secondProtrudes = matrix.get(Location.EXTERIOR, Location.INTERIOR) != Dimension.FALSE;
     return switch (this) {
-      case INTERSECTS -> RelatePredicate.intersects();
-      case CONTAINS -> RelatePredicate.contains();
-      case WITHIN -> RelatePredicate.within();
-      case EQUALS -> RelatePredicate.equalsTopo();
-      case TOUCHES -> RelatePredicate.touches();
-      case CROSSES -> RelatePredicate.crosses();
-      case OVERLAPS -> RelatePredicate.matches(overlap(dimension));
+      case INTERSECTS -> matrix.isIntersects();
+      case CONTAINS -> secondProtrudes;
+      case WITHIN -> firstProtrudes;
+      case EQUALS -> firstProtrudes || secondProtrudes;
+      case TOUCHES -> matrix.get(Location.INTERIOR, Location.INTERIOR) != Dimension.FALSE;
+      case CROSSES, OVERLAPS -> false;
     };
   }
 

@@ -75,6 +75,15 @@ public final class Shape {
     return parts.size() > 1 && Geometries.type(geometry) == GeometryType.GEOMCOLLECTION;
   }
 
+  /** A shape of the same kind with some of the parts. */
+  Shape withParts(List<Geometry> some) {
+    return new Shape(
+        isMixed()
+            ? Geometries.collection(GeometryType.GEOMCOLLECTION, some)
+            : Geometries.FACTORY.buildGeometry(some),
+        system);
+  }
+
   PlanarIndex planar() {
     if (planar == null) {
       planar = new PlanarIndex(parts, isMixed());

@@ -5,6 +5,7 @@ import io.polarj.sql.value.geometry.srs.ReferenceSystem;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.locationtech.jts.geom.Coordinate;
@@ -59,17 +60,22 @@ public record Validity(ReferenceSystem system, Budget budget) {
   private boolean meetOnlyAtBoundaries(List<Geometry> members) {
     List<Shape> shapes =
         members.stream().filter(m -> !m.isEmpty()).map(m -> new Shape(m, system)).toList();
-    Space space = space();
-    for (int i = 0; i < shapes.size(); i++) {
-      for (Shape earlier : shapes.subList(0, i)) {
-        budget.step();
-        if (space.holds(Relation.INTERSECTS, earlier, shapes.get(i))
-            && !space.holds(Relation.TOUCHES, earlier, shapes.get(i))) {
-          return false;
-        }
-      }
+    if (shapes.isEmpty()) {
+      return true;
     }
-    return true;
+    Space space = space();
+    List<Box> boxes = shapes.stream().map(shape -> shape.mbr(budget).box()).toList();
+    BoxTree<Integer> tree =
+        BoxTree.of(IntStream.range(0, shapes.size()).boxed().toList(), boxes::get, budget);
+    return IntStream.range(0, shapes.size())
+        .noneMatch(i ->
+            tree.anyMatch(
+                boxes.get(i),
+                budget,
+                j ->
+                    j < i
+                        && space.holds(Relation.INTERSECTS, shapes.get(j), shapes.get(i))
+                        && !space.holds(Relation.TOUCHES, shapes.get(j), shapes.get(i))));
   }
 
   private Space space() {

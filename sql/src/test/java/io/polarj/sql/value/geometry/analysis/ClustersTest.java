@@ -1,0 +1,263 @@
+package io.polarj.sql.value.geometry.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.sql.value.geometry.Geometries;
+import io.polarj.sql.value.geometry.GeometryType;
+import io.polarj.sql.value.geometry.srs.ReferenceSystem;
+import io.polarj.sql.value.geometry.srs.ReferenceSystems;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
+import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
+import org.locationtech.jts.operation.relateng.RelateNG;
+
+/** Computing one cluster at a time gives the answers of JTS on the whole shapes, in linear work. */
+@NullMarked
+class ClustersTest {
+  private static final long SEED = Long.getLong("polarj.seed", 1);
+  private static final int PAIRS =
+      Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 10_000 : 60);
+  private static final ReferenceSystem PLANE = ReferenceSystems.get(0);
+
+  private final AtomicLong checks = new AtomicLong();
+  private final Budget budget = new Budget(checks::incrementAndGet, _ -> {});
+  private final Space space = Space.of(PLANE, budget);
+
+  @Test
+  void relationsAreThoseOfTheWholeShapes() {
+    for (long seed = SEED; seed < SEED + PAIRS; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      Geometry a = scattered(random);
+      List<Geometry> own = Geometries.parts(a);
+      for (Geometry b :
+          List.of(
+              scattered(random),
+              a.copy(),
+              like(a, own.subList(1, own.size())),
+              a.getEnvelope(),
+              like(a, own.subList(0, 1)).getBoundary())) {
+        if (!b.isEmpty()) {
+          compareRelations(a, b, seed);
+          compareRelations(b, a, seed);
+        }
+      }
+    }
+  }
+
+  private void compareRelations(Geometry a, Geometry b, long seed) {
+    var matrix = RelateNG.relate(a, b);
+    for (Relation relation : Relation.values()) {
+      assertThat(space.holds(relation, new Shape(a, PLANE), new Shape(b, PLANE)))
+          .as("seed %d: %s of %s and %s", seed, relation, a, b)
+          .isEqualTo(relation.holds(matrix, a.getDimension(), b.getDimension()));
+    }
+  }
+
+  @Test
+  void setOperationsCoverThePointsOfTheirOperands() {
+    for (long seed = SEED; seed < SEED + PAIRS; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      Geometry a = scattered(random);
+      Geometry b = scattered(random);
+      for (SetOperation operation : SetOperation.values()) {
+        Geometry result = space.combine(operation, new Shape(a, PLANE), new Shape(b, PLANE));
+        String call = "seed %d: %s of %s and %s".formatted(seed, operation, a, b);
+        assertThat(result.isValid()).as(call).isTrue();
+        List<RelateNG> shapes = Stream.of(a, b, result).map(RelateNG::prepare).toList();
+        for (Coordinate vertex :
+            Stream.of(a, b).flatMap(g -> Stream.of(g.getCoordinates())).limit(40).toList()) {
+          // A difference keeps its boundary, so it is probed off the grid.
+          boolean closed =
+              operation == SetOperation.UNION || operation == SetOperation.INTERSECTION;
+          Geometry probe =
+              closed && random.nextBoolean()
+                  ? Geometries.point(vertex.x, vertex.y)
+                  : Geometries.point(vertex.x + 0.25, vertex.y + 0.5);
+          List<Boolean> covers =
+              shapes.stream().map(shape -> shape.evaluate(probe).isIntersects()).toList();
+          assertThat(covers.getLast())
+              .as(call + " at " + probe)
+              .isEqualTo(operation.includes(covers.get(0), covers.get(1)));
+        }
+      }
+    }
+  }
+
+  @Test
+  void validityAndSimplicityAreThoseOfTheWholeShape() {
+    Validity validity = new Validity(PLANE, budget);
+    for (long seed = SEED; seed < SEED + PAIRS; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      Geometry areas = Geometries.FACTORY.buildGeometry(parts(random, 2, 40, 150));
+      Geometry lines = Geometries.FACTORY.buildGeometry(parts(random, 1, 70, 150));
+      assertThat(validity.isValid(areas)).as("seed " + seed).isEqualTo(areas.isValid());
+      assertThat(validity.isSimple(lines)).as("seed " + seed).isEqualTo(lines.isSimple());
+    }
+  }
+
+  @Test
+  void hullsAreThoseOfJts() {
+    for (long seed = SEED; seed < SEED + PAIRS; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      Geometry points = Geometries.FACTORY.buildGeometry(parts(random, 0, random.nextInt(1, 9), 3));
+      assertThat(new ConvexHulls(budget).of(new Shape(points, PLANE)).norm().toText())
+          .isEqualTo(points.convexHull().norm().toText());
+    }
+  }
+
+  enum Layout {
+    ISLANDS,
+    ROW_OF_ISLANDS,
+    ISLANDS_WITH_LAKES,
+    ISLANDS_IN_A_BAY,
+    LINES,
+    POINTS,
+    MIXED;
+
+    Geometry of(int count) {
+      int columns = this == ROW_OF_ISLANDS ? count : (int) Math.sqrt(count);
+      List<Geometry> parts = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        int dimension = this == MIXED ? i % 3 : this == LINES ? 1 : this == POINTS ? 0 : 2;
+        Geometry part = part(dimension, i % columns * 10, i / columns * 10, 3, 3);
+        parts.add(
+            this == ISLANDS_WITH_LAKES
+                ? Geometries.polygon(
+                    List.of(
+                        part.getCoordinates(),
+                        part(2, i % columns * 10 + 1, i / columns * 10 + 1, 1, 1).getCoordinates()))
+                : part);
+      }
+      if (this == ISLANDS_IN_A_BAY) {
+        parts.add(part(2, -20, -20, 1e6, 1e6).difference(part(2, -10, -10, 2e6, 1e5)));
+      }
+      return Geometries.FACTORY.buildGeometry(parts);
+    }
+  }
+
+  /** A quadratic step within JTS is counted before it runs, or refused. */
+  @ParameterizedTest
+  @EnumSource
+  void separatePartsCostWorkInProportionToTheirNumber(Layout layout) {
+    int count =
+        Integer.getInteger("shapes.parts", Boolean.getBoolean("polarj.campaign") ? 25_000 : 600);
+    Map<String, Long> quarter = work(layout.of(count / 4));
+    work(layout.of(count))
+        .forEach((name, work) ->
+            assertThat(work).as(name).isLessThanOrEqualTo(20 + 7 * quarter.getOrDefault(name, 0L)));
+  }
+
+  @Test
+  void tensOfThousandsOfLakesAreOrdinaryInput() {
+    Shape islands = new Shape(Layout.ISLANDS_WITH_LAKES.of(25_000), PLANE);
+    assertThat(space.holds(Relation.WITHIN, islands, new Shape(part(2, -1, -1, 1e4, 1e4), PLANE)))
+        .isTrue();
+    assertThat(space.distance(islands, new Shape(Geometries.point(1.5, 1.75), PLANE)))
+        .isEqualTo(0.25);
+  }
+
+  private Map<String, Long> work(Geometry geometry) {
+    Geometry shifted = geometry.copy();
+    shifted.apply((Coordinate vertex) -> vertex.x += 0.5);
+    Map<String, Geometry> others =
+        Map.of(
+            "a point",
+            part(0, 1, 1, 0, 0),
+            "a corner",
+            part(2, -1, -1, 16, 16),
+            "its surroundings",
+            part(2, -1, -1, 1e7, 1e7),
+            "a shifted copy",
+            shifted);
+    Map<String, Long> work = new LinkedHashMap<>();
+    others.forEach((name, other) -> {
+      work.put(
+          "distance from " + name,
+          checks(() -> space.distance(new Shape(geometry, PLANE), new Shape(other, PLANE))));
+      for (Relation relation : List.of(Relation.WITHIN, Relation.OVERLAPS)) {
+        work.put(
+            relation + " " + name,
+            checks(
+                () -> space.holds(relation, new Shape(geometry, PLANE), new Shape(other, PLANE))));
+      }
+      for (SetOperation operation : SetOperation.values()) {
+        work.put(
+            operation + " " + name,
+            checks(() ->
+                space.combine(operation, new Shape(geometry, PLANE), new Shape(other, PLANE))));
+      }
+    });
+    work.put("valid", checks(() -> new Validity(PLANE, budget).isValid(geometry)));
+    work.put("simple", checks(() -> new Validity(PLANE, budget).isSimple(geometry)));
+    work.put(
+        "buffer",
+        checks(() ->
+            new Buffers(0.4, BufferStyle.DEFAULT, budget).around(new Shape(geometry, PLANE))));
+    return work;
+  }
+
+  private long checks(Supplier<?> computation) {
+    long before = checks.get();
+    assertThat(computation.get()).isNotNull();
+    return checks.get() - before;
+  }
+
+  /** A valid shape on a grid, whose parts often touch those of another one. */
+  private static Geometry scattered(Random random) {
+    int kind = random.nextInt(5);
+    if (kind < 2) {
+      return Geometries.FACTORY.buildGeometry(parts(random, kind, 140 - 70 * kind, 30));
+    }
+    List<Geometry> parts = new ArrayList<>(parts(random, 2, 40, 40));
+    if (kind == 2) {
+      return OverlayNGRobust.union(parts);
+    }
+    parts.addAll(kind == 3 ? List.of() : parts(random, random.nextInt(2), 20, 40));
+    return Geometries.collection(GeometryType.GEOMCOLLECTION, parts);
+  }
+
+  private static Geometry like(Geometry shape, List<Geometry> parts) {
+    return parts.size() == 1
+        ? parts.getFirst()
+        : Geometries.collection(Geometries.type(shape), parts);
+  }
+
+  private static List<Geometry> parts(Random random, int dimension, int count, int extent) {
+    return Stream.generate(() ->
+            part(
+                dimension,
+                random.nextInt(extent),
+                random.nextInt(extent),
+                random.nextInt(1, 5),
+                random.nextInt(1, 5)))
+        .limit(count)
+        .toList();
+  }
+
+  private static Geometry part(int dimension, double x, double y, double width, double height) {
+    return switch (dimension) {
+      case 0 -> Geometries.point(x, y);
+      case 1 ->
+          Geometries.FACTORY.createLineString(
+              new Coordinate[] {
+                new Coordinate(x, y),
+                new Coordinate(x + width, y),
+                new Coordinate(x + width, y + height)
+              });
+      default -> Geometries.rectangle(new Envelope(x, x + width, y, y + height));
+    };
+  }
+}
