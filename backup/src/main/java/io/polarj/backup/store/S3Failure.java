@@ -36,6 +36,8 @@ record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
     TRANSIENT,
     /** No connection: an outage if the server has answered before, and otherwise likely a typo. */
     UNREACHABLE,
+    /** Usually permanent, but a refusal of a valid request can end within seconds. */
+    DOUBTFUL,
     PERMANENT
   }
 
@@ -92,7 +94,7 @@ record S3Failure(Kind kind, String reason, String remedy, Duration retryAfter) {
       return new S3Failure(Kind.TRANSIENT, reason, NETWORK, retryAfter);
     }
     return of(
-        Kind.PERMANENT,
+        code.equals("InvalidIdentityToken") ? Kind.DOUBTFUL : Kind.PERMANENT,
         reason,
         switch (code) {
           case "NoSuchBucket" -> "create the bucket first";

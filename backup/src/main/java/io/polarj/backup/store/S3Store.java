@@ -115,7 +115,16 @@ final class S3Store implements ObjectStore {
 
   @Override
   public void delete(String key) throws IOException {
-    send("delete", key, s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(root + key)));
+    send(
+        "delete",
+        key,
+        s3 -> {
+          try {
+            return Optional.of(s3.deleteObject(delete -> delete.bucket(bucket).key(root + key)));
+          } catch (NoSuchKeyException _) {
+            return Optional.empty(); // Google Cloud Storage reports a missing object, unlike S3.
+          }
+        });
   }
 
   /** The SDK's own retries would report only a timeout at their limit, not the server's error. */
@@ -153,6 +162,7 @@ final class S3Store implements ObjectStore {
     return switch (failure.kind()) {
       case TRANSIENT -> true;
       case UNREACHABLE -> reached || elapsed.compareTo(FIRST_CONTACT_LIMIT) < 0;
+      case DOUBTFUL -> elapsed.compareTo(FIRST_CONTACT_LIMIT) < 0;
       case PERMANENT -> false;
     };
   }

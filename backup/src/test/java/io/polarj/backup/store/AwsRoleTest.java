@@ -64,10 +64,11 @@ final class AwsRoleTest {
   @Test
   void stsIsAskedAgainAfterThrottlingButNotAfterARefusal(@TempDir Path directory)
       throws IOException {
-    stsErrors.addAll(List.of("Throttling", "IDPCommunicationError", "InvalidIdentityToken"));
+    stsErrors.addAll(
+        List.of("InvalidIdentityToken", "Throttling", "IDPCommunicationError", "AccessDenied"));
     try (ObjectStore store = webIdentity(Files.writeString(directory.resolve("token"), "xyzzy"))) {
       assertThatThrownBy(() -> store.delete("k"))
-          .hasMessageContaining("no credentials from " + url + ": HTTP 400 InvalidIdentityToken")
+          .hasMessageContaining("no credentials from " + url + ": HTTP 400 AccessDenied")
           .hasMessageContaining("check backup.s3.role")
           .hasMessageNotContaining("xyzzy");
     }

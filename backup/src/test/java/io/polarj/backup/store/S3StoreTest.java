@@ -73,6 +73,17 @@ class S3StoreTest {
   }
 
   @Test
+  void deletingAMissingObjectSucceedsButAMissingBucketDoesNot() throws IOException {
+    serve();
+    replies.addAll(List.of(error(404, "NoSuchKey", "0"), error(404, "NoSuchBucket", "0")));
+    try (ObjectStore store = open(AMPLE)) {
+      store.delete("k");
+      assertThatThrownBy(() -> store.delete("k")).hasMessageContaining("create the bucket first");
+    }
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
   void requestsGoThroughTheProxyWithItsPassword() throws IOException {
     serve();
     proxy = endpoint.replace("//", "//me:p@ss@");
