@@ -35,19 +35,19 @@ jobs:
           DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
             bzip2 ca-certificates curl fuse3 git maven openssl procps sudo xz-utils zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # The scripts compare with earlier releases, and build them.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/polarj
           key: dependencies-${{ hashFiles('**/pom.xml', '.ci/**') }}
@@ -56,7 +56,7 @@ jobs:
           SCRIPT: ${{ inputs.script }}
         run: MAVEN_OPTS="-Dmaven.repo.local=$HOME/.cache/polarj/maven" "$SCRIPT"
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports
           path: |
