@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -32,7 +34,13 @@ public final class JvmCaches implements BeforeAllCallback {
     Path caches = HOME.resolve("caches");
     Program.run(HOME.resolve("bin/class-caches").toString(), caches.toString());
     // A cache is valid for every class path that begins with the one of its training.
-    System.setProperty(CLASS_PATH, HOME.resolve("lib") + "/*" + File.pathSeparator + TEST_CLASSES);
+    try (Stream<Path> jars = Files.list(HOME.resolve("lib"))) {
+      System.setProperty(
+          CLASS_PATH,
+          Stream.concat(jars.sorted(), Stream.of(TEST_CLASSES))
+              .map(Path::toString)
+              .collect(Collectors.joining(File.pathSeparator)));
+    }
     System.setProperty(CACHES, caches.toString());
   }
 
