@@ -76,6 +76,7 @@
     <!-- The newest major versions of both drivers, which the client tests run on as well. -->
     <mariadb-client.newest.version>4.0.0</mariadb-client.newest.version>
     <mysql-client.newest.version>26.10.0</mysql-client.newest.version>
+    <cyclonedx.version>12.2.0</cyclonedx.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>

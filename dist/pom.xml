@@ -8,6 +8,8 @@
     <assembly.skipAssembly>false</assembly.skipAssembly>
     <!-- Receives the jars and the package. Scripts and the manual name this directory. -->
     <polarj.output>${project.basedir}/../server/target</polarj.output>
+    <!-- The build fails for a library that has none of these licences. See README.md before you add one. -->
+    <polarj.licenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|CC0-1.0|EPL-1.0|EPL-2.0|GPL-2.0-with-classpath-exception|LGPL-2.1-only|LGPL-2.1-or-later|MIT|MIT-0|MPL-2.0</polarj.licenses>
   </properties>
   <dependencies>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-tools</artifactId></dependency>
@@ -48,6 +50,21 @@
               <excludedGroups>io\.polarj</excludedGroups>
               <sortArtifactByName>true</sortArtifactByName>
               <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <includedLicenses>${polarj.licenses}|EPSG</includedLicenses>
+              <!-- The SPDX identifier of a licence, and the names that poms give it. -->
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License Version 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <licenseMerge>BSD-2-Clause|BSD 2-Clause License</licenseMerge>
+                <licenseMerge>BSD-3-Clause|BSD License 2.0|The BSD License|Eclipse Distribution License - v 1.0</licenseMerge>
+                <licenseMerge>CC0-1.0|Public Domain, per Creative Commons CC0</licenseMerge>
+                <licenseMerge>EPL-1.0|EPL 1.0</licenseMerge>
+                <licenseMerge>EPL-2.0|Eclipse Public License, Version 2.0</licenseMerge>
+                <licenseMerge>EPSG|EPSG terms of use</licenseMerge>
+                <licenseMerge>GPL-2.0-with-classpath-exception|GNU General Public License (GPL), version 2, with the Classpath exception</licenseMerge>
+                <licenseMerge>MIT|The MIT License|Bouncy Castle Licence</licenseMerge>
+                <licenseMerge>MPL-2.0|MPL 2.0</licenseMerge>
+              </licenseMerges>
               <force>true</force>
             </configuration>
           </execution>
@@ -58,6 +75,26 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- CycloneDX's library contains the texts of the SPDX licence list. -->
+            <id>license-texts</id>
+            <phase>prepare-package</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <outputDirectory>${project.build.directory}/license-texts</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>${cyclonedx.version}</version>
+                  <includes>licenses/*.txt</includes>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.sis.non-free</groupId><artifactId>sis-epsg</artifactId><version>${sis-epsg.version}</version>
+                  <includes>META-INF/LICENSE</includes>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>collect</id>
             <phase>package</phase>

@@ -39,8 +39,34 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/license-texts/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <includes>
+        <include>%regex[(${polarj.licenses})\.txt]</include>
+        <include>GPL-2.0-only.txt</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <files>
+    <file>
+      <source>${project.build.directory}/license-texts/licenses/deprecated_GPL-2.0-with-classpath-exception.txt</source>
+      <outputDirectory>licenses</outputDirectory>
+      <destName>GPL-2.0-with-classpath-exception.txt</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.build.directory}/license-texts/META-INF/LICENSE</source>
+      <outputDirectory>licenses</outputDirectory>
+      <destName>EPSG.txt</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/src/assembly/NOTICE</source>
+      <fileMode>0644</fileMode>
+    </file>
     <file>
       <source>${project.build.directory}/THIRD-PARTY.txt</source>
       <fileMode>0644</fileMode>

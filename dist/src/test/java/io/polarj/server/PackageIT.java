@@ -11,6 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,6 +29,9 @@ final class PackageIT {
   private static final boolean ROOT = System.getProperty("user.name").equals("root");
   private static final String NOBODY = "65534";
   private static final String STOP = "polarj down";
+  private static final Pattern LIBRARY =
+      Pattern.compile(
+          "(?m)^ +(?<licences>(?:\\([^ )]+\\) )+).*\\([^: ]+:(?<artifact>[^: ]+):(?<version>\\S+) - ");
 
   @TempDir static Path root;
   private static Path installation;
@@ -58,6 +65,60 @@ final class PackageIT {
   @AfterAll
   static void allowRemoval() throws Exception {
     Program.run("chmod", "-R", "u+w", root.toString());
+  }
+
+  @Test
+  void everyLibraryHasItsLicenceTextAndTheNoticeThatItRequires() throws IOException {
+    String notice = Files.readString(installation.resolve("NOTICE"));
+    List<MatchResult> libraries =
+        LIBRARY
+            .matcher(Files.readString(installation.resolve("THIRD-PARTY.txt")))
+            .results()
+            .toList();
+    assertThat(jars().stream().filter(jar -> !jar.getFileName().toString().startsWith("polarj-")))
+        .allMatch(jar -> libraries.stream().anyMatch(library -> isOf(jar, library)));
+    for (MatchResult library : libraries) {
+      List<String> licences =
+          List.of(library.group("licences").strip().replaceAll("[()]", "").split(" ", -1));
+      licences.forEach(
+          id -> assertThat(installation.resolve("licenses/" + id + ".txt")).isNotEmptyFile());
+      boolean copyleft = licences.stream().anyMatch(id -> id.matches("(L?GPL|EPL|MPL|EPSG).*"));
+      boolean attribution = licences.stream().anyMatch(id -> id.matches("MIT|BSD.*"));
+      if (copyleft || (attribution && !hasLicenceFile(library))) {
+        assertThat(notice).contains(library.group("artifact"));
+      }
+    }
+  }
+
+  private static boolean isOf(Path jar, MatchResult library) {
+    return jar.getFileName()
+        .toString()
+        .startsWith(library.group("artifact") + "-" + library.group("version"));
+  }
+
+  private static boolean hasLicenceFile(MatchResult library) throws IOException {
+    Path jar = jars().stream().filter(file -> isOf(file, library)).findAny().orElseThrow();
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return zip.stream()
+          .anyMatch(entry -> entry.getName().matches("(.*/)?LICENSE(\\.md|\\.txt)?"));
+    }
+  }
+
+  private static List<Path> jars() throws IOException {
+    try (Stream<Path> files = Files.list(installation.resolve("lib"))) {
+      return files.sorted().toList();
+    }
+  }
+
+  /** An AOT cache works only with the order of its training, on whatever file system. */
+  @Test
+  void theClassPathIsSorted(@TempDir Path directory) throws IOException, InterruptedException {
+    home = directory;
+    Program.run("chmod", "755", home.toString());
+    String properties = shell("POLARJ_JAVA_OPTS=-XshowSettings:properties polarj --version 2>&1");
+    assertThat(properties.lines().map(String::strip).filter(line -> line.endsWith(".jar")))
+        .map(line -> line.replace("java.class.path = ", ""))
+        .containsExactlyElementsOf(jars().stream().map(Path::toString).toList());
   }
 
   /** The page runs as written, except that its cluster is smaller and uses free ports. */
