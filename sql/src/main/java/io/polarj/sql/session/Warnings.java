@@ -49,6 +49,7 @@ public final class Warnings {
   private int errors;
   private int previousCount;
   private int previousErrors;
+  private boolean listed;
 
   Warnings(SessionVariables variables, Allocation memory, LongUnaryOperator withCopies) {
     this.memory = memory;
@@ -60,6 +61,7 @@ public final class Warnings {
   public void beginStatement(boolean keepEntries) {
     previousCount = count;
     previousErrors = errors;
+    listed = false;
     if (!keepEntries) {
       clear();
     }
@@ -173,6 +175,20 @@ public final class Warnings {
 
   public int count() {
     return count;
+  }
+
+  /** The entries for SHOW WARNINGS, which raises no condition of its own. */
+  public List<Entry> list() {
+    listed = true;
+    return entries();
+  }
+
+  /**
+   * The count in a statement's reply. Connector/J runs SHOW WARNINGS after a reply that has one, so
+   * the reply to that statement must have none.
+   */
+  public int countInReply() {
+    return listed ? 0 : count;
   }
 
   public long previousCount() {

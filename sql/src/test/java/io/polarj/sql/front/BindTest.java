@@ -169,7 +169,7 @@ class BindTest {
     assertThat(id.originalName()).isEqualTo("id");
     assertThat(id.name()).isEqualTo("x");
     assertThat(id.flags() & ResultColumn.PRIMARY_KEY).isNotZero();
-    assertThat(id.flags() & ResultColumn.UNSIGNED).isNotZero();
+    assertThat(id.reported().unsigned()).isTrue();
     assertThat(id.type().kind()).isEqualTo(TypeKind.BIGINT);
   }
 

@@ -100,7 +100,7 @@ public final class SessionStatements {
           .row(ReportedVariables.value(session, name));
     }
     ShowTable table = new ShowTable().text("Level").number("Code").text("Message");
-    session.warnings().entries().stream()
+    session.warnings().list().stream()
         .filter(entry -> !show.errorsOnly() || entry.level().equals("Error"))
         .skip(show.offset())
         .limit(show.limit())

@@ -76,7 +76,7 @@ public final class ReplyWriter {
             ? List.of()
             : session.tracker().takeChanges();
     out.writeShort(status(session, extraStatus | (changes.isEmpty() ? 0 : SESSION_STATE_CHANGED)));
-    out.writeShort(Math.min(session.warnings().count(), 0xffff));
+    out.writeShort(Math.min(session.warnings().countInReply(), 0xffff));
     if (!info.isEmpty() || !changes.isEmpty()) {
       // MySQL sends the length even without session tracking, and clients rely on it.
       out.writeLengthEncoded(info);
@@ -105,7 +105,7 @@ public final class ReplyWriter {
   }
 
   public void eof(Session session, int extraStatus) {
-    out.begin().writeByte(0xfe).writeShort(Math.min(session.warnings().count(), 0xffff));
+    out.begin().writeByte(0xfe).writeShort(Math.min(session.warnings().countInReply(), 0xffff));
     out.writeShort(status(session, extraStatus)).end();
   }
 
