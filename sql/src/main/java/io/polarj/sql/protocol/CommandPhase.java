@@ -243,7 +243,7 @@ public final class CommandPhase implements AutoCloseable {
     } catch (OutOfMemoryError e) {
       fail(SqlError.OUT_OF_RESOURCES.with());
     } finally {
-      session.statement().attributes(null);
+      session.statement().commandEnded();
       commandMemory.close();
       packet.payload().release();
     }

@@ -162,7 +162,7 @@ public final class Handshake {
     CertificateRequirement required = account.login().certificate();
     String shortfall = required == null ? null : session.security().tls().shortfall(required);
     if (shortfall != null) {
-      LOG.info("refused a login as {}: {}", account.name().quoted(), shortfall);
+      LOG.warn("refused a login as {}: {}", account.name().quoted(), shortfall);
     }
     return shortfall == null && (encrypted || !account.login().requireSsl());
   }

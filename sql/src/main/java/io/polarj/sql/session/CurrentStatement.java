@@ -137,6 +137,12 @@ public final class CurrentStatement {
     attributes = sent;
   }
 
+  /** Every command, such as a ping, restarts the idle time that the process list shows. */
+  public void commandEnded() {
+    attributes = null;
+    sinceMillis = clock.wallMillis();
+  }
+
   /** The value of a query attribute, or null. */
   public String attribute(String name) {
     return attributes == null ? null : attributes.text(name);

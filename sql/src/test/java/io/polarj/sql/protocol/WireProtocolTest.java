@@ -26,6 +26,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -296,6 +297,51 @@ class WireProtocolTest {
       assertThat(refused.reply().error()).isEqualTo(1040);
     } finally {
       client.run("SET GLOBAL max_connections = DEFAULT");
+    }
+  }
+
+  @Test
+  void prepareAboveTheLimitIsNotCounted() throws IOException {
+    client.run("SET GLOBAL max_prepared_stmt_count = 0");
+    try {
+      assertThat(client.call(RawClient.command(RawClient.PREPARE).writeByte('x')).error())
+          .isEqualTo(1461);
+      assertThat(
+              client
+                  .run(
+                      "SELECT variable_value FROM performance_schema.session_status"
+                          + " WHERE variable_name = 'Com_stmt_prepare'")
+                  .values())
+          .containsExactly("0");
+    } finally {
+      client.run("SET GLOBAL max_prepared_stmt_count = DEFAULT");
+    }
+  }
+
+  @Test
+  void syntaxErrorIgnoresTheWhiteSpaceAroundTheStatement() throws IOException {
+    assertThat(client.query("\nINSERT INTO t VALUES\n").message()).endsWith("near '' at line 1");
+    client.send(0, RawClient.command(0x1b).writeShortLE(1)); // COM_SET_OPTION: single statements
+    client.read();
+    assertThat(client.query("DO 1;\n DO 2 ").message()).endsWith("near 'DO 2' at line 2");
+  }
+
+  @Test
+  void pingRestartsTheIdleTimeInTheProcessList() throws IOException {
+    try (RawClient idle = RawClient.connect(server.port)) {
+      String time =
+          "SELECT time FROM information_schema.processlist WHERE id = "
+              + idle.run("SELECT CONNECTION_ID()").values().getFirst();
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> !client.run(time).values().contains("0"));
+
+      // Without a restart, the time could never return to zero.
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() ->
+              idle.call(RawClient.command(0x0e)).error() == 0 // COM_PING
+                  && client.run(time).values().contains("0"));
     }
   }
 
