@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A third of the {@link OperatorHistory} runs are encrypted too. */
+/** A third of the {@link StoreFaultHistory} runs are encrypted too. */
 @NullMarked
 class EncryptedBackupTest {
   private Mounts mounts;

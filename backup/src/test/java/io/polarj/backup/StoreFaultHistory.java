@@ -35,12 +35,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /**
- * A seeded sequence of operator actions on clusters that share a cold store and two backup targets.
- * An action may fail only under a fault. In the end, everything that the targets offer must restore
- * to the rows of its time, and every cluster and branch must have its rows. {@link
- * IncompleteCopies} of the targets must not pass for complete ones.
+ * A seeded sequence of backups, prunes and restores on engines whose stores fail: a mount
+ * disappears or a command is killed at any request. An action may fail only under a fault. In the
+ * end, everything that the targets offer must restore to the rows of its time, and every cluster
+ * must have its rows. {@link IncompleteCopies} of the targets must not pass for complete ones.
+ *
+ * <p>The operator histories of the tools module cover the commands, volumes, branches and standbys.
  */
-final class OperatorHistory implements AutoCloseable {
+final class StoreFaultHistory implements AutoCloseable {
   private static final int STEPS = 30;
   private static final int MAX_CLUSTERS = 3;
   private static final int INCOMPLETE_COPIES = 6;
@@ -84,7 +86,7 @@ final class OperatorHistory implements AutoCloseable {
   private long nextId = 2;
 
   /** {@code counts} receives the number of times that each action succeeded. */
-  OperatorHistory(Path root, long seed, Map<String, Integer> counts) throws IOException {
+  StoreFaultHistory(Path root, long seed, Map<String, Integer> counts) throws IOException {
     random = new Random(new SplittableRandom(seed).nextLong());
     mounts = new Mounts(root);
     oracle = new RestoreOracle(mounts, random.nextLong());
@@ -99,8 +101,7 @@ final class OperatorHistory implements AutoCloseable {
     weigh(2, _ -> pruneBackups(any(mounts.targets)));
     weigh(2, _ -> changeMounts());
     weigh(2, this::kill);
-    weigh(2, this::branch);
-    weigh(2, this::standby);
+
     weigh(3, _ -> restore());
     weigh(3, this::loseOrForget);
     weigh(2, _ -> addStrayFile(any(mounts.targets)));
@@ -123,7 +124,7 @@ final class OperatorHistory implements AutoCloseable {
     clusters.getFirst().register();
     statement(clusters.getFirst());
     if (random.nextBoolean()) {
-      // Later, branches and other clusters protect most objects, which hides an unprotected backup.
+      // Later, other clusters protect most objects, which hides an unprotected backup.
       backUp(clusters.getFirst());
     }
     for (int step = 0; step < STEPS; step++) {
@@ -145,9 +146,7 @@ final class OperatorHistory implements AutoCloseable {
   }
 
   private void statement(LocalCluster cluster) throws IOException {
-    if (cluster.isStandby()) {
-      return;
-    }
+
     String table = random.nextInt(4) == 0 ? "u" : "t";
     List<Long> ids = random.longs(3, 0, 1L << 40).boxed().toList();
     boolean fresh = !cluster.tables.rows().containsKey(table);
@@ -194,7 +193,7 @@ final class OperatorHistory implements AutoCloseable {
     if (random.nextInt(3) == 0) {
       pruneBackups(target);
     }
-    if (!cluster.isStandby() && random.nextBoolean()) {
+    if (random.nextBoolean()) {
       releaseColdObjects(cluster);
     }
   }
@@ -213,9 +212,7 @@ final class OperatorHistory implements AutoCloseable {
   }
 
   private void checkpoint(LocalCluster cluster) throws IOException {
-    if (!cluster.isStandby()) {
-      attempt("checkpoint", cluster.name, false, cluster::checkpoint);
-    }
+    attempt("checkpoint", cluster.name, false, cluster::checkpoint);
   }
 
   /** Stands for the background merges of all primaries. */
@@ -356,41 +353,13 @@ final class OperatorHistory implements AutoCloseable {
   }
 
   private void kill(LocalCluster cluster) throws IOException {
-    Optional<String> archive =
-        random.nextInt(3) == 0 || cluster.isStandby() ? anyArchive() : cluster.archiveTarget();
-    attempt(
-        cluster.isStandby() ? "promote" : "kill",
-        cluster.name + " " + archive,
-        false,
-        () -> cluster.restart(archive));
+    Optional<String> archive = random.nextInt(3) == 0 ? anyArchive() : cluster.archiveTarget();
+    attempt("kill", cluster.name + " " + archive, false, () -> cluster.restart(archive));
     register(cluster);
   }
 
   private void register(LocalCluster cluster) throws IOException {
     attempt("register", cluster.name, mounts.isMissing(mounts.cold), cluster::register);
-  }
-
-  private void branch(LocalCluster cluster) throws IOException {
-    if (cluster.branches.isEmpty()) {
-      attempt("create branch", cluster.name, false, () -> statement(cluster.createBranch()));
-    } else if (mounts.anyMissing() || random.nextBoolean()) {
-      attempt("use branch", cluster.name, false, () -> statement(cluster.branches.getFirst()));
-    } else {
-      checkRows(cluster.branches.getFirst());
-      attempt("delete branch", cluster.name, false, cluster.branches.removeFirst()::close);
-    }
-  }
-
-  private void standby(LocalCluster source) throws IOException {
-    Optional<LocalCluster> follower =
-        source.standbys.stream().filter(LocalCluster::isStandby).findFirst();
-    if (follower.isPresent()) {
-      attempt("ship", source.name, false, () -> source.shipTo(follower.get()));
-    } else if (!source.isStandby() && clusters.size() < MAX_CLUSTERS) {
-      attempt(
-          "create standby", source.name, false, () -> clusters.add(source.createStandby(nextId++)));
-      register(clusters.getLast());
-    }
   }
 
   private void restore() throws IOException {
@@ -479,7 +448,7 @@ final class OperatorHistory implements AutoCloseable {
           () -> cluster.admin().forgetCluster(id));
     } else if (clusters.size() > 1 && random.nextInt(4) != 0) {
       clusters.remove(cluster);
-      clusters.forEach(other -> other.standbys.remove(cluster));
+
       lostClusters.add(cluster.name.id());
       attempt("lose cluster", cluster.name, false, cluster::close);
       if (random.nextBoolean()) {
@@ -617,16 +586,13 @@ final class OperatorHistory implements AutoCloseable {
     }
   }
 
-  /** Caches could hide a deleted object. A standby is promoted first. */
+  /** Caches could hide a deleted object. */
   private void checkRows(LocalCluster cluster) {
-    if (cluster.isStandby()) {
-      cluster.restart(Optional.empty());
-    }
+
     assertThat(cluster.engine().diagnostics().coldUse().objects())
         .as("%s", cluster.name)
         .allMatch(name -> Files.exists(Path.of(mounts.cold, name)), "stored");
     assertThat(ModelTables.read(cluster.engine())).as("%s", cluster.name).isEqualTo(cluster.tables);
-    cluster.branches.forEach(this::checkRows);
   }
 
   /** Empty unless the target is mounted and has a backup. */

@@ -12,11 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@code polarj.seeds} {@linkplain OperatorHistory histories}, from {@code polarj.seed} on.
+ * Runs {@code polarj.seeds} {@linkplain StoreFaultHistory histories}, from {@code polarj.seed} on.
  */
 @Tag("heavy")
 @Tag("nightly")
-class OperatorHistoryTest {
+class StoreFaultHistoryTest {
   private static final Map<String, Integer> COUNTS = new TreeMap<>();
 
   static LongStream seeds() {
@@ -30,7 +30,7 @@ class OperatorHistoryTest {
   @MethodSource("seeds")
   void everythingThatIsListedRestoresToTheRowsOfItsTime(
       long seed, @TempDir(factory = Mounts.InMemory.class) Path root) throws IOException {
-    OperatorHistory history = new OperatorHistory(root, seed, COUNTS);
+    StoreFaultHistory history = new StoreFaultHistory(root, seed, COUNTS);
     try (history) {
       history.run();
     } catch (IOException | RuntimeException | AssertionError e) {
@@ -40,6 +40,6 @@ class OperatorHistoryTest {
 
   @AfterAll
   static void printCoverage() {
-    System.out.println("operator histories: " + COUNTS);
+    System.out.println("store fault histories: " + COUNTS);
   }
 }
