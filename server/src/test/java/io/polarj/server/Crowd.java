@@ -39,6 +39,18 @@ enum Crowd {
       root.run("UPDATE huge SET body = 'short' WHERE id = 1");
     }
   },
+  /** Batches decode many long values at once. */
+  COLUMN_SCANS("SELECT MAX(LENGTH(body)) FROM mail") {
+    @Override
+    void prepare(RawClient root, List<RawClient> clients) throws IOException {
+      root.run("CREATE TABLE mail (id INT PRIMARY KEY, body TEXT)");
+      root.run(
+          "INSERT INTO mail SELECT 32 * a.id + b.id, CONCAT(a.id, SPACE(60000), b.id) FROM numbers a, numbers b WHERE a.id < 6");
+      for (RawClient client : clients) {
+        client.run("SET polarj_batch_execution = FORCED");
+      }
+    }
+  },
   SYSTEM_TABLES(
       "SELECT STRAIGHT_JOIN 1 FROM information_schema.COLUMNS c0 %s WHERE c0.TABLE_NAME = 'choices' LIMIT 1"
           .formatted(

@@ -22,10 +22,18 @@ public interface ColumnScan {
     boolean excludes(int position, long min, long max);
   }
 
+  /** Counts the arrays of one part. What is still reserved after the read is the caller's. */
+  interface Memory {
+    /** Precedes an allocation, and refuses it by throwing. It must not block. */
+    void reserve(long bytes);
+
+    void release(long bytes);
+  }
+
   /** A few megabytes of the table. */
   interface Part {
     /** Throws {@code NotSupported} if the values are too long, or a number has no 64-bit form. */
-    Rows read(Pruning pruning);
+    Rows read(Pruning pruning, Memory memory);
   }
 
   record Rows(int count, List<ColumnValues> columns) {}

@@ -30,8 +30,12 @@ final class CachedChunk extends Resident {
   }
 
   /** Returns a copy, so that no reader outlives the blocks. Null if they are gone or unwritten. */
-  synchronized @Nullable ColumnChunk load() {
-    return stored && !evicted ? new ColumnChunk(layout, store.read(blocks, length)) : null;
+  synchronized @Nullable ColumnChunk load(CountedArrays arrays) {
+    if (!stored || evicted) {
+      return null;
+    }
+    arrays.memory().reserve(length);
+    return new ColumnChunk(layout, store.read(blocks, length));
   }
 
   /** Waits for a copy in progress. The blocks can be reused afterwards. */

@@ -21,16 +21,23 @@ final class ChunkBuilder implements RowCodec.FieldSink {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  private long[] numbers = new long[INITIAL_ROWS];
+  private final CountedArrays arrays;
+  private long[] numbers;
   private int rows;
   private byte[] entryBytes = {};
   private int[] ends = {};
   private int entries;
 
   /** A hash table of the entries' positions plus one, with linear probing. */
-  private int[] slots = new int[INITIAL_ROWS];
+  private int[] slots;
 
   private boolean searches = true;
+
+  ChunkBuilder(CountedArrays arrays) {
+    this.arrays = arrays;
+    this.numbers = arrays.longs(INITIAL_ROWS);
+    this.slots = arrays.grown(new int[0], INITIAL_ROWS);
+  }
 
   @Override
   public void addNull() {
@@ -60,7 +67,8 @@ final class ChunkBuilder implements RowCodec.FieldSink {
     slots[slot] = entries;
     searches = entries < TRIAL_ENTRIES || entries < rows - rows / 8;
     if (searches && entries > slots.length / 2) {
-      slots = new int[slots.length * 4];
+      slots = arrays.grown(slots, slots.length * 4);
+      Arrays.fill(slots, 0);
       for (int entry = 0; entry < entries; entry++) {
         slots[slotOf(entryBytes, start(entry), ends[entry])] = entry + 1;
       }
@@ -72,10 +80,10 @@ final class ChunkBuilder implements RowCodec.FieldSink {
     int start = start(entries);
     int end = start + to - from;
     if (end > entryBytes.length) {
-      entryBytes = Arrays.copyOf(entryBytes, Math.max(end, 2 * entryBytes.length));
+      entryBytes = arrays.grown(entryBytes, Math.max(end, 2 * entryBytes.length));
     }
     if (entries == ends.length) {
-      ends = Arrays.copyOf(ends, Math.max(INITIAL_ROWS, 4 * entries));
+      ends = arrays.grown(ends, Math.max(INITIAL_ROWS, 4 * entries));
     }
     System.arraycopy(source, from, entryBytes, start, to - from);
     ends[entries] = end;
@@ -84,7 +92,7 @@ final class ChunkBuilder implements RowCodec.FieldSink {
 
   private void append(long number) {
     if (rows == numbers.length) {
-      numbers = Arrays.copyOf(numbers, 4 * rows);
+      numbers = arrays.grown(numbers, 4 * rows);
     }
     numbers[rows++] = number;
   }
@@ -121,6 +129,6 @@ final class ChunkBuilder implements RowCodec.FieldSink {
   }
 
   ColumnChunk build() {
-    return ColumnChunk.of(numbers, rows, ends, entries, entryBytes);
+    return ColumnChunk.of(numbers, rows, ends, entries, entryBytes, arrays);
   }
 }

@@ -44,10 +44,11 @@ record ColumnChunk(Layout layout, byte[] bytes) {
   }
 
   /** {@code ends} holds the end of each dictionary entry in {@code entryBytes}. */
-  static ColumnChunk of(long[] numbers, int rows, int[] ends, int entries, byte[] entryBytes) {
+  static ColumnChunk of(
+      long[] numbers, int rows, int[] ends, int entries, byte[] entryBytes, CountedArrays arrays) {
     Layout layout = layout(numbers, rows, entries, entryLength(ends, entries));
     int length = entries == 0 ? 0 : ends[entries - 1];
-    byte[] bytes = new byte[layout.entriesAt() + length];
+    byte[] bytes = arrays.bytes(layout.entriesAt() + length);
     for (int row = 0; layout.width > 0 && row < rows; row++) {
       long stored = numbers[row] == ColumnValues.NULL ? -1 : numbers[row] - layout.min;
       switch (layout.width) {

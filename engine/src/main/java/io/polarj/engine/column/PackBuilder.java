@@ -28,12 +28,12 @@ public final class PackBuilder {
   private int rows;
   private long uncheckedBytes;
 
-  PackBuilder(RowCodec codec, int[] columnsOrKeys) {
+  PackBuilder(RowCodec codec, int[] columnsOrKeys, CountedArrays arrays) {
     this.codec = codec;
     this.columns = IntStream.of(columnsOrKeys).filter(column -> column != KEYS).toArray();
     this.builders = new ChunkBuilder[columns.length];
-    Arrays.setAll(builders, _ -> new ChunkBuilder());
-    this.keys = columns.length < columnsOrKeys.length ? new ChunkBuilder() : null;
+    Arrays.setAll(builders, _ -> new ChunkBuilder(arrays));
+    this.keys = columns.length < columnsOrKeys.length ? new ChunkBuilder(arrays) : null;
   }
 
   /** How much of a stored row, which may be cut after its offsets, holds all the columns. */

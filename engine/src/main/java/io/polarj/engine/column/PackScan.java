@@ -44,11 +44,11 @@ final class PackScan implements ColumnScan {
     // Another scan may have created a range that overlaps what this one has returned.
     if (range != null && !isBelow(bounds.low(), lowest)) {
       done = bounds.high();
-      return pruning -> reader.read(range, pruning);
+      return (pruning, memory) -> reader.read(range, pruning, new CountedArrays(memory));
     }
     KeyBounds exact = new KeyBounds(from, lower(bounds.high(), wanted.getFirst().high()));
     done = exact.high();
-    return _ -> reader.readUncached(exact);
+    return (_, memory) -> reader.readUncached(exact, new CountedArrays(memory));
   }
 
   private KeyBounds unwatchedFrom(byte[] from) {

@@ -50,37 +50,38 @@ final class PartReader {
     return refused ? null : cache.watch(table, bounds, previousScan);
   }
 
-  ColumnScan.Rows readUncached(KeyBounds bounds) {
-    PackBuilder decoded = decode(bounds, columns);
+  ColumnScan.Rows readUncached(KeyBounds bounds, CountedArrays arrays) {
+    PackBuilder decoded = decode(bounds, columns, arrays);
     return miss(decoded.rows(), decoded.build());
   }
 
-  ColumnScan.Rows read(WatchedRange range, ColumnScan.Pruning pruning) {
+  ColumnScan.Rows read(WatchedRange range, ColumnScan.Pruning pruning, CountedArrays arrays) {
     WatchedRange.Contents contents = range.contentsFor(rows);
     if (contents == null) {
-      return replace(range);
+      return replace(range, arrays);
     }
     WatchedRange.Pack pack = contents.pack();
     List<byte[]> changed = contents.changedKeys();
     if (!changed.isEmpty() && range.isWorthReplacing(contents) && range.accepts(rows)) {
-      return replace(range);
+      return replace(range, arrays);
     }
     if (isExcluded(range, pack, pruning)) {
       cache.pruned.increment();
-      Patch patch = new Patch(table, rows, columns, changed);
+      Patch patch = new Patch(table, rows, columns, changed, arrays);
       return hit(patch.rows(), patch::alone, changed);
     }
-    Map<Integer, ColumnChunk> chunks = load(range, pack, changed.isEmpty() ? columns : withKeys());
+    Map<Integer, ColumnChunk> chunks =
+        load(range, pack, changed.isEmpty() ? columns : withKeys(), arrays);
     if (changed.isEmpty()) {
       return chunks.size() == columns.length
           ? hit(pack.rows(), column -> values(column, chunks), changed)
-          : extend(range, pack, chunks);
+          : extend(range, pack, chunks, arrays);
     }
     ColumnChunk keys = chunks.get(PackBuilder.KEYS);
     if (keys == null || chunks.size() <= columns.length) {
-      return replace(range);
+      return replace(range, arrays);
     }
-    Patch.Merge merge = new Patch(table, rows, columns, changed).over(keys);
+    Patch.Merge merge = new Patch(table, rows, columns, changed, arrays).over(keys);
     return hit(merge.rows(), column -> merge.values(column, chunk(column, chunks)), changed);
   }
 
@@ -101,12 +102,13 @@ final class PartReader {
   }
 
   /** Those of the columns that the pack has. */
-  private Map<Integer, ColumnChunk> load(WatchedRange range, WatchedRange.Pack pack, int[] wanted) {
+  private Map<Integer, ColumnChunk> load(
+      WatchedRange range, WatchedRange.Pack pack, int[] wanted, CountedArrays arrays) {
     Map<Integer, ColumnChunk> chunks = new HashMap<>();
     List<CachedChunk> used = new ArrayList<>();
     for (int column : wanted) {
       CachedChunk cached = pack.chunks().get(column);
-      ColumnChunk chunk = cached == null ? null : cached.load();
+      ColumnChunk chunk = cached == null ? null : cached.load(arrays);
       if (cached != null && chunk != null) {
         chunks.put(column, chunk);
         used.add(cached);
@@ -118,12 +120,16 @@ final class PartReader {
 
   /** Decodes the missing columns of a pack that has exactly the reader's rows. */
   private ColumnScan.Rows extend(
-      WatchedRange range, WatchedRange.Pack pack, Map<Integer, ColumnChunk> chunks) {
+      WatchedRange range,
+      WatchedRange.Pack pack,
+      Map<Integer, ColumnChunk> chunks,
+      CountedArrays arrays) {
     if (rows.transaction().readsUncommitted()) {
-      return readUncached(range.bounds); // Such a reader sees the changes that begin meanwhile.
+      return readUncached(
+          range.bounds, arrays); // Such a reader sees the changes that begin meanwhile.
     }
     int[] missing = IntStream.of(columns).filter(column -> !chunks.containsKey(column)).toArray();
-    PackBuilder decoded = decode(range.bounds, missing);
+    PackBuilder decoded = decode(range.bounds, missing, arrays);
     Invariant.check(decoded.rows() == pack.rows(), "ColumnCache", "a pack missed a change");
     Map<Integer, ColumnChunk> added = decoded.build();
     add(range, pack, added);
@@ -132,14 +138,14 @@ final class PartReader {
   }
 
   /** Decodes the range, with the columns that other scans have cached, as its new pack. */
-  private ColumnScan.Rows replace(WatchedRange range) {
+  private ColumnScan.Rows replace(WatchedRange range, CountedArrays arrays) {
     Set<Integer> wanted = new LinkedHashSet<>(range.cachedColumns());
     if (!range.accepts(rows) || (refused && wanted.isEmpty())) {
       cache.used(range, List.of());
-      return readUncached(range.bounds);
+      return readUncached(range.bounds, arrays);
     }
     IntStream.of(withKeys()).forEach(wanted::add);
-    PackBuilder decoded = decode(range.bounds, wanted.stream().mapToInt(c -> c).toArray());
+    PackBuilder decoded = decode(range.bounds, wanted.stream().mapToInt(c -> c).toArray(), arrays);
     Map<Integer, ColumnChunk> chunks = decoded.build();
     if (decoded.rows() == 0 || decoded.rows() > MAX_PACK_ROWS) {
       cache.remove(range);
@@ -159,8 +165,8 @@ final class PartReader {
     });
   }
 
-  private PackBuilder decode(KeyBounds bounds, int[] wanted) {
-    PackBuilder builder = new PackBuilder(table.codec, wanted);
+  private PackBuilder decode(KeyBounds bounds, int[] wanted, CountedArrays arrays) {
+    PackBuilder builder = new PackBuilder(table.codec, wanted, arrays);
     rows.scan(bounds, builder);
     return builder;
   }

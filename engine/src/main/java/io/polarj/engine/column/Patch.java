@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 final class Patch {
   private final CachedTable table;
   private final List<byte[]> keys;
+  private final CountedArrays arrays;
 
   /** The positions of the keys that have a row. */
   private final BitSet present = new BitSet();
@@ -20,10 +21,16 @@ final class Patch {
   private final Map<Integer, ColumnChunk> chunks;
 
   /** Looks up the keys, which ascend. */
-  Patch(CachedTable table, SnapshotRows rows, int[] columns, List<byte[]> keys) {
+  Patch(
+      CachedTable table,
+      SnapshotRows rows,
+      int[] columns,
+      List<byte[]> keys,
+      CountedArrays arrays) {
+    this.arrays = arrays;
     this.table = table;
     this.keys = keys;
-    PackBuilder builder = new PackBuilder(table.codec, columns);
+    PackBuilder builder = new PackBuilder(table.codec, columns, arrays);
     for (int i = 0; i < keys.size(); i++) {
       present.set(i, rows.get(keys.get(i), builder));
     }
@@ -64,7 +71,7 @@ final class Patch {
       ChunkValues own = alone(column);
       // The patch's dictionary continues that of the pack.
       int firstOwnEntry = cached.layout().entries();
-      long[] numbers = new long[rows()];
+      long[] numbers = arrays.longs(rows());
       int written = 0;
       int read = 0;
       for (int key = 0, ownRow = 0; key < found.length; key++) {

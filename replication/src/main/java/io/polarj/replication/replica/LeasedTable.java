@@ -80,7 +80,7 @@ final class LeasedTable implements Table {
     ColumnScan scan = own.read(() -> inner.scanColumns(own.inner(), ranges, columns));
     return () -> {
       ColumnScan.Part part = own.read(scan::next);
-      return part == null ? null : pruning -> own.read(() -> part.read(pruning));
+      return part == null ? null : (pruning, memory) -> own.read(() -> part.read(pruning, memory));
     };
   }
 

@@ -19,6 +19,11 @@ public record BatchFilter(BatchOperator input, Conjunction conditions, double es
   }
 
   @Override
+  public boolean keepsTableOrder() {
+    return input.keepsTableOrder();
+  }
+
+  @Override
   public String label() {
     return "Filter";
   }

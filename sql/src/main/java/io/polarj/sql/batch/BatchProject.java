@@ -51,6 +51,11 @@ public record BatchProject(BatchOperator input, int[] from, Map<Integer, Kernel>
   }
 
   @Override
+  public boolean keepsTableOrder() {
+    return input.keepsTableOrder();
+  }
+
+  @Override
   public String label() {
     return "Project";
   }

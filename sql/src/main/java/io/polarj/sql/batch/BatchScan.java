@@ -44,6 +44,18 @@ public record BatchScan(
   /** A comparison of a field with a constant; see {@link Compare#bounds}. */
   public record Bound(int field, Compare comparison) {}
 
+  private record Decoding(Reservation memory) implements ColumnScan.Memory {
+    @Override
+    public void reserve(long bytes) {
+      Abandoned.unlessReserved(memory, bytes);
+    }
+
+    @Override
+    public void release(long bytes) {
+      memory.shrink(bytes);
+    }
+  }
+
   @Override
   public Pipeline open(BatchRun run, List<KeyFilter> filters) {
     List<KeyFilter> sorted = filters.stream().sorted(KeyFilter.BY_DENSITY).toList();
@@ -65,10 +77,13 @@ public record BatchScan(
   private void read(
       ColumnScan.Part part, List<KeyFilter> filters, Execution worker, Consumer<Batch> out) {
     worker.checkInterrupted();
-    ColumnScan.Rows rows =
-        part.read((position, min, max) -> excludes(columns[position], min, max, filters, worker));
-    access.countScanned(worker, rows.count());
     Reservation memory = worker.memory().newReservation();
+    ColumnScan.Rows rows =
+        part.read(
+            (position, min, max) -> excludes(columns[position], min, max, filters, worker),
+            new Decoding(memory));
+    access.countScanned(worker, rows.count());
+    memory.release(); // Only the columns remain of what the decoding needed.
     long vectorBytes = (long) Long.BYTES * Math.min(rows.count(), Batch.MAX_ROWS);
     Abandoned.unlessReserved(
         memory,
@@ -138,6 +153,11 @@ public record BatchScan(
     Batch ends = new Batch(2, width(), _ -> new Vector(new long[] {min, max}, form));
     Kernel unknown = (_, _) -> Vector.integers(new long[] {1, 1});
     return bound.comparison.orElse(unknown).matches(ends, worker).length == 0;
+  }
+
+  @Override
+  public boolean keepsTableOrder() {
+    return true;
   }
 
   @Override

@@ -27,6 +27,11 @@ public record OnlyIf(BatchOperator input, Conjunction conditions, double estimat
   }
 
   @Override
+  public boolean keepsTableOrder() {
+    return input.keepsTableOrder();
+  }
+
+  @Override
   public String label() {
     return "Filter on constants";
   }

@@ -23,6 +23,7 @@ import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.batch.BatchChoice;
+import io.polarj.sql.plan.batch.FloatingSums;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
@@ -64,6 +65,9 @@ public final class QueryPlanner extends LevelPlanner {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
     RequiredFields needs =
         rawAllowed ? new RequiredFields(ImmutableBitSet.of(), all) : RequiredFields.evaluated(all);
+    if (FloatingSums.readOtherParts(rel)) {
+      context.forbidBatches();
+    }
     Planned planned =
         new QueryPlanner(context, Set.of(), false)
             .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
@@ -183,6 +184,34 @@ class BatchExecutionTest {
     assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
     assertThat(client.status("Polarj_spills")).isPositive();
     assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst()).contains("repeated by rows");
+  }
+
+  @Test
+  void theResultsOfAJoinThatMultipliesItsRowsAreCounted() throws SQLException {
+    client.run("SET polarj_batch_execution = FORCED, polarj_parallel_degree = 1");
+    String query = "SELECT COUNT(*) FROM t a JOIN t b ON a.k DIV 1000 = b.k DIV 1000 WHERE b.id < ";
+    assertThat(client.rows(query + "10")).containsExactly("289000");
+    long few = peakBytes();
+    assertThat(client.rows(query + "1000")).containsExactly("28900000");
+    assertThat(peakBytes() - few).isGreaterThan(28_900_000 / Batch.MAX_ROWS * 250);
+    assertThat(client.status("Polarj_batch_fallbacks")).isZero();
+  }
+
+  private long peakBytes() throws SQLException {
+    String sql =
+        "SELECT MAX_CONTROLLED_MEMORY FROM performance_schema.threads WHERE PROCESSLIST_ID = CONNECTION_ID()";
+    return Long.parseLong(client.rows(sql).getFirst());
+  }
+
+  @Test
+  void aPartIsNotDecodedWithoutMemoryForIt() throws SQLException {
+    client.run("CREATE TABLE mail (id INT PRIMARY KEY, body TEXT)");
+    client.run("INSERT INTO mail SELECT n, CONCAT(n, SPACE(60000)) FROM d");
+    client.run("SET polarj_batch_execution = FORCED, polarj_work_memory = 4000000");
+    long decoded = client.status("Polarj_column_cache_misses");
+    assertThat(client.rows("SELECT MAX(LENGTH(body)) FROM mail")).containsExactly("60003");
+    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    assertThat(client.status("Polarj_column_cache_misses")).isEqualTo(decoded);
   }
 
   @ParameterizedTest

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -89,9 +90,18 @@ class BatchQueriesTest {
 
   /** {@code before} runs before each report, whose two runs share a snapshot. */
   private void compare(List<String> tables, int reports, Runnable before) {
+    compare(() -> generator.report(tables), reports, before);
+    assertThat(endedOnBatches()).isGreaterThan(reports / 4);
+  }
+
+  private long endedOnBatches() {
+    return status("Polarj_batch_runs") - status("Polarj_batch_fallbacks");
+  }
+
+  private void compare(Supplier<ReportGenerator.Report> source, int reports, Runnable before) {
     List<String> differences = new ArrayList<>();
     for (int i = 0; i < reports; i++) {
-      ReportGenerator.Report report = generator.report(tables);
+      ReportGenerator.Report report = source.get();
       db.run("START TRANSACTION WITH CONSISTENT SNAPSHOT");
       before.run();
       List<String> expected = answer(report, BatchMode.OFF);
@@ -105,9 +115,16 @@ class BatchQueriesTest {
       }
     }
     assertThat(differences).as("seed %d", SEED).isEmpty();
-    assertThat(status("Polarj_batch_runs") - status("Polarj_batch_fallbacks"))
-        .as("reports that ended on batches")
-        .isGreaterThan(reports / 4);
+  }
+
+  @Test
+  void floatingPointSumsKeepTheirDigitsInEveryPosition() {
+    load("plain", "", 400, 0);
+    load("indexed", "", 400, 0);
+    db.runAll("ALTER TABLE indexed " + ReportGenerator.INDEXES, "ANALYZE TABLE indexed");
+    compare(() -> generator.floatingSums("indexed"), REPORTS, () -> {});
+    compare(() -> generator.floatingSums("plain"), REPORTS / 2, () -> {});
+    assertThat(endedOnBatches()).isPositive();
   }
 
   @Test

@@ -22,6 +22,9 @@ final class ReportGenerator {
       s4 ENUM ('b', 'a', 'c'), s5 VARBINARY(8), t1 DATE, t2 DATETIME(3), t3 TIMESTAMP NULL, o1 TIME
       """;
 
+  /** Covering indexes, whose order differs from that of the primary key. */
+  static final String INDEXES = "ADD KEY (i1, i2, f1), ADD KEY (i2, f1)";
+
   private static final List<String> INTEGERS = List.of("id", "i1", "i2", "i3", "i4", "i5");
   private static final List<String> EXACT = List.of("i1", "i2", "i3", "i4", "d1", "d2", "d3");
   private static final List<String> DATES = List.of("t1", "t2", "t3");
@@ -218,6 +221,42 @@ final class ReportGenerator {
               + correlated
               + ")";
     };
+  }
+
+  /** A sum whose last digits depend on the order of its rows. */
+  private String floatingSum(String value) {
+    return pick("SUM(#)", "SUM(#)", "AVG(#)", "SUM(# / 3)", "VAR_POP(#)").replace("#", value);
+  }
+
+  /**
+   * A query with a floating-point sum in some position, on a table with {@link #INDEXES}. Its
+   * result depends on the last digit of the sum.
+   */
+  Report floatingSums(String table) {
+    aliases = List.of("a");
+    joins = true;
+    String key = pick("i1", "i2");
+    String sql =
+        pick(
+                "SELECT ~ FROM T a WHERE ?",
+                "SELECT a.K, ~ FROM T a WHERE ? GROUP BY 1 HAVING COUNT(*) > 1",
+                "SELECT a.K, ~ FROM T a WHERE a.K < 3 GROUP BY 1 ORDER BY 2, 1 LIMIT 5",
+                "SELECT ~ FROM T a JOIN T b ON b.id = a.i5 WHERE b.i2 > 0",
+                "SELECT ~ FROM T a LEFT JOIN T b ON b.id = a.i1 AND b.i2 = 1",
+                "SELECT ~ FROM T a WHERE a.K IN (SELECT b.id FROM T b WHERE b.i2 = 1)",
+                "SELECT ~ FROM (SELECT MAX(f1) f1 FROM T GROUP BY i1, i2) a",
+                "SELECT ~ FROM (SELECT DISTINCT K, f1 FROM T) a",
+                "SELECT ~ FROM (SELECT f1 FROM T WHERE K > 1 UNION ALL SELECT 0.1e0) a",
+                "SELECT a.id, ~ OVER (PARTITION BY a.i2) FROM T a WHERE a.i1 > 25",
+                "SELECT MAX(s), MIN(s) FROM T o JOIN (SELECT K, ~ s FROM T a GROUP BY K) g USING (K) WHERE o.id % 7 = 0",
+                "SELECT COUNT(*) FROM T o WHERE o.id < 200 AND (SELECT ~ FROM T a WHERE a.K = o.K) !",
+                "SELECT COUNT(*) FROM T WHERE K IN (SELECT K FROM T a GROUP BY K HAVING CRC32(~) % 2)")
+            .replace("!", "LIKE '%" + random.nextInt(10) + "'")
+            .replaceAll("\\bT\\b", table)
+            .replaceAll("\\bK\\b", key)
+            .replace("~", floatingSum("a.f1"))
+            .replace("?", pick("TRUE", "a." + key + " = 2", "a.id > 20", condition(0)));
+    return new Report(sql, false);
   }
 
   Report report(List<String> tables) {

@@ -29,6 +29,9 @@ public record BatchAggregate(
     List<Call> calls,
     double estimatedRows)
     implements BatchOperator {
+  /** The objects that a call or a key keeps for each batch, besides their elements. */
+  private static final long PARTIAL_BYTES = 256;
+
   @Override
   public Pipeline open(BatchRun run, List<KeyFilter> filters) {
     List<KeyFilter> below =
@@ -68,6 +71,7 @@ public record BatchAggregate(
               .kept(keyPositions, partMemory);
       Supplier<int[]> lookup =
           numbers.prepare(groups.count(), firstRows.fields(keyPositions), partMemory);
+      Abandoned.unlessReserved(partMemory, PARTIAL_BYTES * (calls.size() + fields.size()));
       List<GroupStates.Partial> partials = new ArrayList<>();
       for (int i = 0; i < calls.size(); i++) {
         List<Vector> arguments = batch.fields(calls.get(i).arguments());

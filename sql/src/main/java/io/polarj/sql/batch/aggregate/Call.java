@@ -23,14 +23,6 @@ public record Call(
     List<ColumnType> types,
     ColumnType result,
     Aggregation aggregation) {
-  /** Whether another order of the rows can change the result, as it can a sum's last digits. */
-  public boolean dependsOnOrder() {
-    return switch (name) {
-      case "COUNT", "MIN", "MAX", "ANY_VALUE", "BIT_AND", "BIT_OR", "BIT_XOR" -> false;
-      default -> !isSum() || result.kind() != TypeKind.DECIMAL;
-    };
-  }
-
   private boolean isSum() {
     return name.equals("SUM") || name.equals("AVG");
   }

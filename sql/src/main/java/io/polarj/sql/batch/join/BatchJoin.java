@@ -105,6 +105,18 @@ public record BatchJoin(
     return filters;
   }
 
+  /** A left join returns its unmatched rows last, unless all rows match alike. */
+  @Override
+  public boolean keepsTableOrder() {
+    boolean inOrder =
+        switch (kind) {
+          case INNER -> false;
+          case LEFT -> keys.isEmpty() && condition.isEmpty();
+          case SEMI, ANTI, NOT_IN -> true;
+        };
+    return inOrder && probe.operator.keepsTableOrder();
+  }
+
   @Override
   public String label() {
     return kind.label + (probeFirst ? ", filtered by the first input's keys" : "");

@@ -1,9 +1,11 @@
 package io.polarj.sql.batch.join;
 
+import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.spill.Reservation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 /** Joins one batch of the probe side. Single-use. */
 @NullMarked
 final class Probe {
+  /** The memory for the positions of the pairs, in fields. */
+  private static final int ROW_VECTORS = 2;
+
   private final BatchJoin join;
   private final JoinTable table;
   private final Batch build;
@@ -130,6 +135,9 @@ final class Probe {
     int[] left = Arrays.copyOf(probeRows, pairs);
     Batch candidates = joined(left, Arrays.copyOf(buildRows, pairs));
     pairs = 0;
+    Reservation memory = worker.memory().newReservation();
+    int fields = join.probe().fields().length + join.build().fields().length;
+    Abandoned.unlessReserved(memory, (long) Long.BYTES * left.length * (fields + ROW_VECTORS));
     Batch passed = join.condition().filter(candidates, worker);
     if (join.kind() != BatchJoin.Kind.INNER) {
       for (int row = 0; row < passed.size(); row++) {
@@ -137,6 +145,7 @@ final class Probe {
       }
     }
     out.accept(passed);
+    memory.release();
   }
 
   private Batch joined(int[] left, int[] right) {

@@ -18,6 +18,11 @@ public interface BatchOperator extends Operator {
   @Override
   List<BatchOperator> inputs();
 
+  /** Whether it returns rows of one table, in the order of the primary key. */
+  default boolean keepsTableOrder() {
+    return false;
+  }
+
   /** EXPLAIN omits an operator that only renumbers the fields of its input. */
   default boolean onlyMovesFields() {
     return false;

@@ -21,6 +21,9 @@ public final class BatchRun implements AutoCloseable {
     Runnable reduce(Batch batch, Execution worker, Reservation memory);
   }
 
+  /** The objects of a result that waits for the end of its part, besides its arrays. */
+  private static final int RESULT_BYTES = 512;
+
   private final Execution statement;
   private final Execution local;
   private final BatchProfile profile;
@@ -89,6 +92,7 @@ public final class BatchRun implements AutoCloseable {
           worker,
           batch -> {
             if (batch.size() > 0) {
+              Abandoned.unlessReserved(memory, RESULT_BYTES);
               results.add(reducer.reduce(batch, worker, memory));
             }
           });

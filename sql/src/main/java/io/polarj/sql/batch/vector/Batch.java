@@ -28,6 +28,9 @@ public final class Batch {
   /** A {@link SparseSource} serves up to one row in this many. */
   private static final int SPARSE_RATIO = 4;
 
+  /** A batch or a vector without its elements. A selective filter leaves little else. */
+  static final int OBJECT_BYTES = 128;
+
   private final int size;
   private final @Nullable Vector[] fields;
   private final IntFunction<Vector> source;
@@ -111,6 +114,7 @@ public final class Batch {
 
   /** A copy of these fields that refers to nothing else; see {@link Vector#kept}. */
   public Batch kept(int[] indexes, Reservation memory) {
+    Abandoned.unlessReserved(memory, OBJECT_BYTES + (long) Long.BYTES * width());
     return computed(size, width(), indexes, index -> field(index).kept(memory));
   }
 

@@ -101,7 +101,7 @@ public record Vector(long[] numbers, Form form) {
 
   /** The same values, with a dictionary of only their own, and with their memory reserved. */
   public Vector kept(Reservation memory) {
-    Abandoned.unlessReserved(memory, (long) Long.BYTES * numbers.length);
+    Abandoned.unlessReserved(memory, Batch.OBJECT_BYTES + (long) Long.BYTES * numbers.length);
     if (!(form instanceof Form.Dictionary)) {
       return this;
     }

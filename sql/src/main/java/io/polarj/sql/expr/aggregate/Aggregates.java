@@ -62,6 +62,11 @@ public final class Aggregates {
     };
   }
 
+  /** Whether another order of the rows can change the last digits of the result. */
+  public static boolean roundsByOrder(AggregateCall call) {
+    return MySqlTypes.columnType(call.getType()).kind() == TypeKind.DOUBLE && !isAssociative(call);
+  }
+
   /** The rounding of floating-point sums depends on the order of the additions. */
   private static boolean isAssociative(AggregateCall call) {
     return switch (call.getAggregation().getName()) {

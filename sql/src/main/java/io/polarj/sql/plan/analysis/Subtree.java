@@ -93,14 +93,18 @@ public final class Subtree {
 
   /** Whether the tree or one of its subqueries reads a selected table. */
   public static boolean reads(RelNode rel, Predicate<PolarTable> selected) {
-    return rel instanceof TableScan
-        ? tables(rel).anyMatch(selected)
-        : Stream.concat(
+    return contains(rel, each -> each instanceof TableScan && tables(each).anyMatch(selected));
+  }
+
+  /** Whether the tree or one of its subqueries has a selected operator. */
+  public static boolean contains(RelNode rel, Predicate<RelNode> selected) {
+    return selected.test(rel)
+        || Stream.concat(
                 rel.getInputs().stream(),
                 expressions(rel).stream()
                     .flatMap(node -> References.of(node, Set.of()).subQueries().stream())
                     .map(query -> query.rel))
-            .anyMatch(input -> reads(input, selected));
+            .anyMatch(input -> contains(input, selected));
   }
 
   private static List<RexNode> expressions(RelNode rel) {

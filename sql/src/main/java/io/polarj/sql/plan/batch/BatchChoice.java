@@ -5,11 +5,8 @@ import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchProfile;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.metadata.variable.BatchMode;
-import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowWiseNode;
-import io.polarj.sql.operator.ScanNode;
-import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.operator.aggregate.AggregateNode;
 import io.polarj.sql.operator.order.LimitNode;
 import io.polarj.sql.operator.order.SortNode;
@@ -96,6 +93,7 @@ public final class BatchChoice {
 
   private boolean mayReplace(RelNode rel, Request request, Planned rows) {
     return !stopsEarly(rel, request, rows)
+        && !FloatingSums.areBelow(rel)
         && Subtree.allowsChoice(rel)
         && Subtree.hasNoEffects(rel)
         && References.freeVariables(rel).isEmpty()
@@ -125,7 +123,7 @@ public final class BatchChoice {
   private Planned cheaper(RelNode rel, Request request, Planned rows, boolean forced) {
     level.context().countBatchPlan();
     level.context().values().hasRival();
-    BatchPlanner planner = new BatchPlanner(level, byRows, forced, readsInTableOrder(rows.node()));
+    BatchPlanner planner = new BatchPlanner(level, byRows, forced);
     Sort skipping = rel instanceof Sort sort && sort.offset != null ? sort : null;
     if (skipping != null && !(rows.node() instanceof SortNode)) {
       return rows;
@@ -146,7 +144,9 @@ public final class BatchChoice {
     boolean ordered = rows.ordered() && (rel instanceof Sort || request.order().isEmpty());
     double lostOrder = rows.ordered() && !ordered ? Orders.sortCost(resultRows, resultRows) : 0;
     boolean pays = cost + lostOrder < workOf(rows) && !(streams && resultRows > MAX_BUFFERED_ROWS);
-    if (!planner.scans().any() || !(pays || forced)) {
+    if (!planner.scans().any()
+        || !(pays || forced)
+        || !FloatingSums.agree(rel, rows.node(), root)) {
       return rows;
     }
     planner.joined().forEach(level.context()::joined);
@@ -168,17 +168,5 @@ public final class BatchChoice {
       SortNode sort, UnaryOperator<PlanNode> onBatches, double rows) {
     SortNode first = new SortNode(sort.input(), sort.order(), sort.limits().includingSkipped());
     return new LimitNode(onBatches.apply(first), sort.limits(), rows);
-  }
-
-  /** Whether the plan reads one table in the order in which a column scan does. */
-  private static boolean readsInTableOrder(PlanNode node) {
-    if (node instanceof ScanNode(TableAccess access)) {
-      return access.index().primary()
-          && access.union().isEmpty()
-          && !access.reverse()
-          && (access.partitions() == null
-              || (access.type() == AccessType.SCAN && !access.partitions().ordered()));
-    }
-    return node.inputs().size() == 1 && readsInTableOrder(node.inputs().getFirst());
   }
 }

@@ -56,21 +56,14 @@ final class BatchPlanner {
   private final LevelPlanner level;
   private final BiFunction<RelNode, Request, Planned> byRows;
   private final boolean forced;
-  private final boolean inTableOrder;
   private final KernelCompiler kernels;
   private final ColumnScans scans;
   private final List<RexSubQuery> joined = new ArrayList<>();
 
-  /** {@code inTableOrder}: whether the row plan sees its rows in the order that batches have. */
-  BatchPlanner(
-      LevelPlanner level,
-      BiFunction<RelNode, Request, Planned> byRows,
-      boolean forced,
-      boolean inTableOrder) {
+  BatchPlanner(LevelPlanner level, BiFunction<RelNode, Request, Planned> byRows, boolean forced) {
     this.level = level;
     this.byRows = byRows;
     this.forced = forced;
-    this.inTableOrder = inTableOrder;
     this.kernels = new KernelCompiler(level.compilation());
     this.scans = new ColumnScans(level, kernels);
   }
@@ -257,9 +250,7 @@ final class BatchPlanner {
               types(rows, written.getArgList()),
               MySqlTypes.columnType(written.getType()),
               Aggregates.accumulator(written, rows));
-      if (written.hasFilter()
-          || call.aggregation().stateBytes() == Aggregation.UNBOUNDED
-          || (call.dependsOnOrder() && !inTableOrder)) {
+      if (written.hasFilter() || call.aggregation().stateBytes() == Aggregation.UNBOUNDED) {
         return null;
       }
       calls.add(call);

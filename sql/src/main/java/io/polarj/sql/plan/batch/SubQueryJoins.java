@@ -78,6 +78,7 @@ final class SubQueryJoins {
     SubQueryBody written = SubQueryBody.of(query);
     Body body = body(written.rows());
     if (body == null
+        || FloatingSums.areWithin(query.rel)
         || written.strategies().size() < TableHints.Strategy.values().length
         || written.values().stream().anyMatch(RexUtil::containsCorrelation)
         || !query.getOperands().stream().allMatch(LogicalRewrites::plain)) {
@@ -191,6 +192,7 @@ final class SubQueryJoins {
     Project list = query.rel instanceof Project project ? project : null;
     if (!((list == null ? query.rel : list.getInput()) instanceof Aggregate aggregate)
         || aggregate.getGroupCount() > 0
+        || FloatingSums.areWithin(aggregate)
         || !aggregate.getAggCallList().stream().allMatch(SubQueryJoins::isNullForNoRows)
         || !(aggregate.getInput() instanceof Project arguments)
         || !isOwn(arguments)

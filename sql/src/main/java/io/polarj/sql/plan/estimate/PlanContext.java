@@ -271,6 +271,10 @@ public final class PlanContext {
         : BatchMode.OFF;
   }
 
+  public void forbidBatches() {
+    batchPlans = MAX_BATCH_PLANS;
+  }
+
   public void countBatchPlan() {
     batchPlans++;
   }
