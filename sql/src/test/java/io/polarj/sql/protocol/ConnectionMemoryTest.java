@@ -75,6 +75,24 @@ final class ConnectionMemoryTest {
     assertThat(counted("CONTROLLED_MEMORY")).isZero();
   }
 
+  /** {@code %s} is a long text. The first call shows that the limit leaves enough for the input. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ExtractValue('<a>%s</a>', 'string-length(#)')             | /a  | concat(#, #, #, #, #, #, #, #, #, #, #, #, #, #, #, #)
+          ExtractValue('<a>%s</a><a>b</a>', 'contains(#, "c")')     | /a  | concat(#, #, #, #, #, #, #, #, #, #)
+          JSON_SEARCH('{"%s": [#]}', 'all', 'b')                    | "b" | #, #, #, #, #, #, #, #, #, #, #, #, #, #, #, #, #, #
+          """)
+  void theStringsThatAFunctionBuildsAreCounted(String call, String once, String often)
+      throws IOException {
+    String sql = "DO " + call.formatted("x".repeat(50_000));
+    client.run(sql.replace("#", once));
+    assertThat(client.query(sql.replace("#", often.replace("#", once))).error()).isEqualTo(4082);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -55,6 +55,11 @@ public enum Greed {
   JSON_TREE((c, n, _) ->
       c.query("SELECT JSON_LENGTH(CONCAT('[', REPEAT('{},', %d), '1]'))".formatted(grown(1000, n)))
           .error()),
+  XPATH_STRINGS((c, n, size) ->
+      c.query(
+              "SELECT LENGTH(ExtractValue(CONCAT('<a>€', SPACE(%d), '</a>'), 'string-length(concat(%s))'))"
+                  .formatted(grown(size / 4, n), list(4, "/a")))
+          .error()),
   LOADED_FIELDS((c, n, size) ->
       c.load(
               "LOAD DATA LOCAL INFILE 'f' IGNORE INTO TABLE numbers (%s) SET id = 0"

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.sql.session.result.ResultColumn;
-import io.polarj.sql.value.json.JsonText;
+import io.polarj.sql.value.json.JsonPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +37,7 @@ final class JsonExplanation {
         addBlock(tables, result.withArrayProperty("query_specifications").addObject());
       }
     }
-    return JsonText.pretty(root);
+    return JsonPrinter.pretty(root, _ -> {});
   }
 
   private static ObjectNode addBlock(List<Object[]> tables, ObjectNode parent) {

@@ -59,7 +59,7 @@ public final class JsonExtraction {
       int fallback = 3;
       SqlException failure = null;
       try {
-        List<JsonNode> found = path.find(arguments.document(0));
+        List<JsonNode> found = path.find(arguments.document(0), context::checkInterrupted);
         if (found.size() > 1) {
           throw SqlError.MULTIPLE_JSON_VALUES.with();
         }
@@ -67,6 +67,7 @@ public final class JsonExtraction {
           return Aggregates.operand(convert(found.getFirst(), column, context), column.type());
         }
       } catch (SqlException e) {
+        context.checkInterrupted(); // ON ERROR does not apply to KILL.
         fallback = 5;
         failure = e;
       }
@@ -86,7 +87,7 @@ public final class JsonExtraction {
   /** The value of a JSON_TABLE column for the row that {@code item} produces. */
   public static Object value(JsonColumn.Value definition, JsonNode item, EvalContext context) {
     ColumnDef column = definition.column();
-    List<JsonNode> found = definition.path().find(item);
+    List<JsonNode> found = definition.path().find(item, context::checkInterrupted);
     if (found.isEmpty()) {
       if (definition.onEmpty().error()) {
         throw SqlError.MISSING_JSON_TABLE_VALUE.with(column.name());

@@ -9,6 +9,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.LargeValues;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.convert.JsonArguments;
 import io.polarj.sql.expr.function.CallCompiler;
@@ -17,6 +18,7 @@ import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.value.json.BinaryJsonSize;
 import io.polarj.sql.value.json.JsonDocuments;
 import io.polarj.sql.value.json.JsonPath;
+import io.polarj.sql.value.json.JsonPrinter;
 import io.polarj.sql.value.json.JsonText;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.Arrays;
@@ -25,7 +27,6 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The JSON functions. In rows and between expressions, a document is its normalized text. */
 public final class JsonFunctions {
@@ -33,6 +34,9 @@ public final class JsonFunctions {
       new ColumnType(TypeKind.JSON, false, 0, 0, Collation.UTF8MB4_BIN, List.of());
   private static final ColumnType TEXT = text(Integer.MAX_VALUE);
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  /** The objects around a path that JSON_SEARCH has found, in characters. */
+  private static final int PATH_OVERHEAD = 20;
 
   private interface Edit {
     JsonNode apply(JsonPath path, JsonNode document, JsonNode value);
@@ -51,7 +55,7 @@ public final class JsonFunctions {
     textOf("JSON_QUOTE", JsonFunctions::quotedType, a -> NODES.textNode(a.string(0)));
     textOf(
         "JSON_UNQUOTE", types -> text(MySqlTypes.length(types.getFirst())), JsonFunctions::unquote);
-    strict("JSON_PRETTY", 1, 1, TEXT, a -> JsonText.pretty(a.document(0)));
+    strict("JSON_PRETTY", 1, 1, TEXT, a -> JsonPrinter.pretty(a.document(0), a::built));
     queries();
     edits();
     schemas();
@@ -177,11 +181,14 @@ public final class JsonFunctions {
             Object[] values = new Object[operands.size()];
             Arrays.setAll(values, i -> operands.get(i).eval(row, context));
 
-            Object result =
-                body.apply(
-                    new JsonArguments(lowerName, types, values)
-                        .checkedBy(context::checkInterrupted));
-            return result instanceof JsonNode node ? JsonText.print(node) : result;
+            JsonArguments arguments =
+                new JsonArguments(lowerName, types, values)
+                    .checkedBy(context::checkInterrupted)
+                    .countedBy(length -> LargeValues.expect(JsonPrinter.class, length, context));
+            Object result = body.apply(arguments);
+            return result instanceof JsonNode node
+                ? JsonPrinter.print(node, arguments::built)
+                : result;
           };
         };
     FunctionRegistry.lenient(name, min, max, type, compiler);
@@ -312,12 +319,13 @@ public final class JsonFunctions {
     if (escape.length > 1) {
       throw SqlError.WRONG_ARGUMENTS.with("ESCAPE");
     }
-    Stream<JsonPath> roots =
+    List<JsonPath> roots =
         a.count() > 4
-            ? IntStream.range(4, a.count()).mapToObj(a::path)
-            : Stream.of(JsonPath.parse("$"));
+            ? IntStream.range(4, a.count()).mapToObj(a::path).toList()
+            : List.of(JsonPath.parse("$"));
     ArrayNode found = NODES.arrayNode();
-    roots
+    long[] length = {0};
+    roots.stream()
         .flatMap(root ->
             root.search(
                 document,
@@ -330,7 +338,12 @@ public final class JsonFunctions {
                         a::checkInterrupted),
                 a::checkInterrupted))
         .distinct()
-        .forEach(found::add);
-    return all && found.size() > 1 ? found : found.get(0);
+        .limit(all ? Long.MAX_VALUE : 1)
+        .forEach(path -> {
+          length[0] += path.length() + PATH_OVERHEAD;
+          a.built(2 * length[0]); // The paths, and then their text.
+          found.add(path);
+        });
+    return found.size() > 1 ? found : found.get(0);
   }
 }

@@ -96,7 +96,8 @@ final class XmlFunctions {
                 root,
                 reference -> variable(a.value(count + reference)),
                 rules,
-                a.context()::checkInterrupted));
+                a.context()::checkInterrupted,
+                length -> LargeValues.expect(query, length, a.context())));
     return result == null || a.fits(result.length()) ? result : null;
   }
 
@@ -115,6 +116,10 @@ final class XmlFunctions {
     if (nodes == null) {
       return null;
     }
-    return nodes.size() == 1 ? nodes.getFirst().replaceIn(a.string(0), a.string(2)) : a.string(0);
+    if (nodes.size() != 1) {
+      return a.string(0);
+    }
+    input.reserve().accept(2L * a.string(0).length() + a.string(2).length());
+    return nodes.getFirst().replaceIn(a.string(0), a.string(2));
   }
 }

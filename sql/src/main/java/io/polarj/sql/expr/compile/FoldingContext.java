@@ -1,17 +1,32 @@
 package io.polarj.sql.expr.compile;
 
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.session.spill.StatementMemory;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Evaluates without a session. KILL cannot reach that, so a long evaluation is abandoned. */
+/**
+ * Evaluates without a session. Neither KILL nor the limits of memory reach that, so a long or large
+ * evaluation is abandoned.
+ */
 @NullMarked
 final class FoldingContext extends EvalContext {
   private static final int MAX_CHECKS = 32;
+  private static final long MAX_BYTES = 1 << 20;
 
+  private @Nullable StatementMemory memory;
   private int checks;
 
   FoldingContext() {
     super(new Object[0], null);
+  }
+
+  @Override
+  public StatementMemory memory() {
+    if (memory == null) {
+      memory = StatementMemory.ofAtMost(MAX_BYTES);
+    }
+    return memory;
   }
 
   @Override

@@ -14,12 +14,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** The arguments of one call of a JSON function, read as documents, values or paths. */
 public final class JsonArguments {
   private final String function;
   private final List<ColumnType> types;
   private final Object[] values;
+  private LongConsumer counter = _ -> {};
   private Runnable check = () -> {};
 
   public JsonArguments(String function, List<ColumnType> types, Object... values) {
@@ -32,6 +34,16 @@ public final class JsonArguments {
   public JsonArguments checkedBy(Runnable newCheck) {
     check = newCheck;
     return this;
+  }
+
+  public JsonArguments countedBy(LongConsumer newCounter) {
+    counter = newCounter;
+    return this;
+  }
+
+  /** Counts the text that the function has built so far. Throws if there is no memory for it. */
+  public void built(long length) {
+    counter.accept(length);
   }
 
   public void checkInterrupted() {

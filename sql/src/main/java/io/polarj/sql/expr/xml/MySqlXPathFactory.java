@@ -199,6 +199,7 @@ final class MySqlXPathFactory extends DefaultXPathFactory {
         }
         nodes = new ArrayList<>(reached);
       }
+      navigator.reserve(nodes.size());
       return nodes;
     }
 

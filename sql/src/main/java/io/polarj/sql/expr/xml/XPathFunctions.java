@@ -11,7 +11,6 @@ import org.jaxen.Context;
 import org.jaxen.Function;
 import org.jaxen.FunctionCallException;
 import org.jaxen.function.BooleanFunction;
-import org.jaxen.function.ConcatFunction;
 import org.jaxen.function.CountFunction;
 import org.jaxen.function.FalseFunction;
 import org.jaxen.function.LastFunction;
@@ -43,8 +42,8 @@ final class XPathFunctions {
           entry("floor", numeric(Math::floor)),
           entry("ceiling", numeric(Math::ceil)),
           entry("round", numeric(Math::rint)),
-          entry("concat", textual(new ConcatFunction())),
-          entry("substring", textual(new SubstringFunction())),
+          entry("concat", XPathFunctions::concat),
+          entry("substring", XPathFunctions::substring),
           entry("string-length", textual(new StringLengthFunction())),
           entry("contains", XPathFunctions::contains));
 
@@ -84,6 +83,17 @@ final class XPathFunctions {
 
   private static List<String> strings(Context context, List<?> arguments) {
     return arguments.stream().map(value -> string(value, XmlNavigator.of(context))).toList();
+  }
+
+  private static Object concat(Context context, List<?> arguments) throws FunctionCallException {
+    requireCount(arguments, Math.max(2, arguments.size()));
+    return XmlNavigator.of(context).join("", strings(context, arguments));
+  }
+
+  private static Object substring(Context context, List<?> arguments) throws FunctionCallException {
+    List<String> texts = strings(context, arguments);
+    XmlNavigator.of(context).reserve(texts.isEmpty() ? 0 : texts.getFirst().length());
+    return new SubstringFunction().call(context, texts);
   }
 
   private static Object contains(Context context, List<?> arguments) throws FunctionCallException {

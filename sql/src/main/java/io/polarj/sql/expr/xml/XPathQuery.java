@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import java.util.regex.MatchResult;
 import org.jaxen.Context;
 import org.jaxen.ContextSupport;
@@ -35,9 +36,15 @@ public final class XPathQuery {
    * One evaluation's input.
    *
    * @param variables the Double or String of the expression's nth reference to a variable
+   * @param reserve gets the total length of the long values that the evaluation has built or is
+   *     about to build, and throws if there is no memory for them
    */
   public record Input(
-      XmlNode root, IntFunction<Object> variables, TextRules rules, Runnable checkInterrupted) {}
+      XmlNode root,
+      IntFunction<Object> variables,
+      TextRules rules,
+      Runnable checkInterrupted,
+      LongConsumer reserve) {}
 
   private final String path;
 
@@ -114,7 +121,7 @@ public final class XPathQuery {
 
   /** The expression's value as ExtractValue returns it. */
   public @Nullable String text(Input input) {
-    XmlNavigator navigator = navigator(input);
+    XmlNavigator navigator = new XmlNavigator(input);
     Object value = evaluate(input, navigator);
     return value instanceof Double number && !Double.isFinite(number)
         ? null
@@ -123,13 +130,9 @@ public final class XPathQuery {
 
   /** Returns null if the expression's value is not a node set. */
   public @Nullable List<XmlNode> nodes(Input input) {
-    return evaluate(input, navigator(input)) instanceof List<?> nodeSet
+    return evaluate(input, new XmlNavigator(input)) instanceof List<?> nodeSet
         ? XmlNavigator.nodes(nodeSet)
         : null;
-  }
-
-  private static XmlNavigator navigator(Input input) {
-    return new XmlNavigator(input.root(), input.rules(), input.checkInterrupted());
   }
 
   private Object evaluate(Input input, XmlNavigator navigator) {

@@ -5,6 +5,7 @@ import io.polarj.sql.expr.xml.XmlNode.Kind;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jaxen.Context;
 import org.jaxen.DefaultNavigator;
 import org.jaxen.XPath;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows one fragment to Jaxen for one evaluation. Every axis and every text passes through here, so
- * this is where the evaluation's work is bounded, and where KILL reaches it. Not thread-safe.
+ * this is where the evaluation's work and memory are bounded, and where KILL reaches it. Not
+ * thread-safe.
  */
 @NullMarked
 @SuppressWarnings("serial") // Jaxen's interface is Serializable, but nothing serializes it.
@@ -22,16 +24,22 @@ final class XmlNavigator extends DefaultNavigator {
   private static final long STEPS_PER_CHARACTER = 20;
   private static final long STEPS_PER_CHECK = 1 << 14;
 
+  /** The number of tokens bounds how many shorter values exist at once. */
+  private static final long MIN_RESERVED_LENGTH = 1024;
+
   private final XmlNode root;
   private final TextRules rules;
   private final Runnable checkInterrupted;
+  private final LongConsumer reserve;
+  private long reservedLength;
   private long steps;
   private long nextCheck = STEPS_PER_CHECK;
 
-  XmlNavigator(XmlNode root, TextRules rules, Runnable checkInterrupted) {
-    this.root = root;
-    this.rules = rules;
-    this.checkInterrupted = checkInterrupted;
+  XmlNavigator(XPathQuery.Input input) {
+    this.root = input.root();
+    this.rules = input.rules();
+    this.checkInterrupted = input.checkInterrupted();
+    this.reserve = input.reserve();
   }
 
   static XmlNavigator of(Context context) {
@@ -60,14 +68,32 @@ final class XmlNavigator extends DefaultNavigator {
     }
   }
 
+  /** Counts a string of that length, or a value of its size, until the evaluation ends. */
+  void reserve(long length) {
+    if (length >= MIN_RESERVED_LENGTH) {
+      reservedLength += length;
+      reserve.accept(reservedLength);
+    }
+  }
+
+  /** Counts the work and the memory before it builds the string. */
+  String join(String separator, List<String> parts) {
+    long length = parts.stream().mapToLong(part -> separator.length() + part.length()).sum();
+    count(length);
+    if (parts.size() == 1) {
+      return parts.getFirst();
+    }
+    reserve(length);
+    return String.join(separator, parts);
+  }
+
   static List<XmlNode> nodes(List<?> nodeSet) {
     return nodeSet.stream().map(XmlNode.class::cast).toList();
   }
 
   String text(List<?> nodeSet) {
-    String text = XmlNode.text(nodes(nodeSet));
-    count((long) nodeSet.size() + text.length());
-    return text;
+    count(nodeSet.size());
+    return join(" ", XmlNode.texts(nodes(nodeSet)));
   }
 
   private Iterator<XmlNode> visit(List<XmlNode> nodes) {

@@ -46,13 +46,13 @@ public final class XmlNode {
     return source.substring(0, start) + replacement + source.substring(end);
   }
 
-  /** The texts of the nodes in document order, separated by spaces. */
-  static String text(Collection<XmlNode> nodes) {
-    StringBuilder joined = new StringBuilder();
-    nodes.stream()
+  /** The texts of the nodes in document order, from the first that is not empty. */
+  static List<String> texts(Collection<XmlNode> nodes) {
+    return nodes.stream()
         .flatMap(node -> node.texts.stream())
         .sorted(Comparator.comparingInt(Text::start))
-        .forEachOrdered(text -> joined.append(joined.isEmpty() ? "" : " ").append(text.value()));
-    return joined.toString();
+        .map(Text::value)
+        .dropWhile(String::isEmpty)
+        .toList();
   }
 }

@@ -60,7 +60,7 @@ public record JsonTableNode(PlanNode input, ColumnType documentType, JsonTable d
                     : 1);
       }
       long ordinal = 0;
-      for (JsonNode item : table.path().find(document)) {
+      for (JsonNode item : table.path().find(document, execution::checkInterrupted)) {
         ordinal++;
         Object[] row = parent.clone();
         for (int i = 0; i < table.columns().size(); i++) {
@@ -83,7 +83,9 @@ public record JsonTableNode(PlanNode input, ColumnType documentType, JsonTable d
         case JsonColumn.Ordinality _ -> ordinal;
         case JsonColumn.Exists exists ->
             StoreConversion.exactly(
-                exists.path().find(item).isEmpty() ? 0L : 1L, exists.column(), execution);
+                exists.path().find(item, execution::checkInterrupted).isEmpty() ? 0L : 1L,
+                exists.column(),
+                execution);
         case JsonColumn.Value value -> JsonExtraction.value(value, item, execution);
         case JsonTable _ -> null;
       };

@@ -20,7 +20,10 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   /** Fewer rows stay in the CPU's cache, where comparing them is cheap. */
   private static final int MIN_ROWS_FOR_PREFIXES = 1024;
 
-  private static final int INTERRUPT_CHECK_MASK = 0xfff;
+  /** KILL is checked after the comparisons of this many rows, or bytes of long rows. */
+  private static final long ROWS_PER_CHECK = 4096;
+
+  private static final long BYTES_PER_CHECK = 4 << 20;
 
   private final StatementMemory memory;
   private final Comparator<Object[]> order;
@@ -29,7 +32,8 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   private SortedRuns<Object[]> runs;
   private long bufferedBytes;
   private long runCount;
-  private int ticks;
+  private long ticksPerCheck = ROWS_PER_CHECK;
+  private long ticks;
 
   public RowSorter(StatementMemory memory, Comparator<Object[]> order) {
     this.memory = memory;
@@ -41,6 +45,9 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
     rows.add(row);
     long bytes = HeapSize.of(row);
     bufferedBytes += bytes;
+    if (bytes * ticksPerCheck > BYTES_PER_CHECK) {
+      ticksPerCheck = BYTES_PER_CHECK / bytes;
+    }
     // With very little memory, ever longer runs keep the list of runs from filling the heap.
     if (!reservation.tryGrow(bytes) && bufferedBytes >= runCount * RUN_BYTES) {
       writeRun();
@@ -118,7 +125,8 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   }
 
   private void tick() {
-    if ((++ticks & INTERRUPT_CHECK_MASK) == 0) {
+    if (++ticks >= ticksPerCheck) {
+      ticks = 0;
       memory.checkInterrupted();
     }
   }

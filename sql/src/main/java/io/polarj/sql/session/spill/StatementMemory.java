@@ -4,6 +4,7 @@ import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.Session;
@@ -81,6 +82,12 @@ public final class StatementMemory implements AutoCloseable {
   /** For expressions that run outside a statement's plan. It never spills and needs no closing. */
   public static StatementMemory unlimited(EvalSettings settings) {
     return new StatementMemory(ConnectionMemory.unlimited(), settings, null, null, Long.MAX_VALUE);
+  }
+
+  /** Like {@link #unlimited}, for work without a session that may be given up at this size. */
+  public static StatementMemory ofAtMost(long bytes) {
+    return new StatementMemory(
+        new ConnectionMemory(new MemoryPool(bytes)), null, null, null, bytes);
   }
 
   /** A separate account for a parallel worker. A collection that would spill fails instead. */

@@ -27,29 +27,62 @@ public final class JsonPath {
     REPLACE
   }
 
-  /** A value in a document, and the path without wildcards that leads to it. */
-  private record Match(String path, JsonNode node) {
+  /** A position in a document: a member's name or a cell's index in one particular container. */
+  private record Place(JsonNode container, Object key) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Place that && container == that.container && key.equals(that.key);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * System.identityHashCode(container) + key.hashCode();
+    }
+  }
+
+  /** A value in a document. Its path is built on demand, because all paths together can be huge. */
+  private record Match(Match parent, Object key, JsonNode node) {
     private static final Pattern IDENTIFIER = Pattern.compile("[\\p{L}_$][\\p{L}\\d_$]*");
 
     private Match member(String name) {
-      return new Match(
-          path
-              + "."
-              + (IDENTIFIER.matcher(name).matches()
-                  ? name
-                  : JsonText.print(JsonNodeFactory.instance.textNode(name))),
-          node.get(name));
+      return new Match(this, name, node.get(name));
     }
 
     private Match cell(int index) {
-      return new Match(path + "[" + index + "]", node.get(index));
+      return new Match(this, index, node.get(index));
+    }
+
+    private Place place() {
+      return new Place(parent == null ? null : parent.node, key);
+    }
+
+    private StringBuilder path() {
+      if (parent == null) {
+        return new StringBuilder("$");
+      }
+      StringBuilder path = parent.path();
+      if (!(key instanceof String name)) {
+        path.append('[').append(key).append(']');
+      } else if (IDENTIFIER.matcher(name).matches()) {
+        path.append('.').append(name);
+      } else {
+        JsonText.quote(name, path.append('.'));
+      }
+      return path;
     }
 
     private List<Match> withDescendants() {
-      List<Match> all = new ArrayList<>(List.of(this));
-      step(node.isArray() ? ALL : new Member(null), this)
-          .forEach(child -> all.addAll(child.withDescendants()));
+      List<Match> all = new ArrayList<>();
+      addWithDescendants(all);
       return all;
+    }
+
+    private void addWithDescendants(List<Match> all) {
+      all.add(this);
+      if (!node.isEmpty()) {
+        step(node.isArray() ? ALL : new Member(null), this)
+            .forEach(child -> child.addWithDescendants(all));
+      }
     }
   }
 
@@ -243,12 +276,12 @@ public final class JsonPath {
 
   /** The matches in document order, each only once. */
   private List<Match> locate(JsonNode document, Runnable check) {
-    List<Match> found = List.of(new Match("$", document));
+    List<Match> found = List.of(new Match(null, "$", document));
     for (Leg leg : legs) {
-      Map<String, Match> next = new LinkedHashMap<>();
+      Map<Place, Match> next = new LinkedHashMap<>();
       for (Match match : found) {
         check.run();
-        step(leg, match).forEach(child -> next.putIfAbsent(child.path, child));
+        step(leg, match).forEach(child -> next.putIfAbsent(child.place(), child));
       }
       found = List.copyOf(next.values());
     }
@@ -310,10 +343,11 @@ public final class JsonPath {
     } else if (legs.getLast() instanceof Cells cells) {
       int index = cells.first(1);
       if (index == 0) {
-        return parent().change(document, value, how);
+        return parent().direct(document).change(document, value, how);
       }
       if (how != Change.REPLACE) {
         return parent()
+            .direct(document)
             .change(
                 document,
                 JsonNodeFactory.instance
@@ -330,6 +364,21 @@ public final class JsonPath {
     JsonPath parent = new JsonPath(text);
     parent.legs.addAll(legs.subList(0, legs.size() - 1));
     return parent;
+  }
+
+  /** The same existing place, without the legs that select a non-array value as its own cell. */
+  private JsonPath direct(JsonNode document) {
+    JsonPath direct = new JsonPath(text);
+    JsonNode node = document;
+    for (Leg leg : legs) {
+      JsonNode next =
+          leg instanceof Member(String name) ? node.get(name) : ((Cells) leg).only(node);
+      if (next != node) {
+        direct.legs.add(leg);
+      }
+      node = next;
+    }
+    return direct;
   }
 
   /** Removes the value at this path. {@code $} cannot be removed. */
@@ -380,9 +429,12 @@ public final class JsonPath {
   /** The paths of the matching strings at or below this path. */
   public Stream<String> search(JsonNode document, Predicate<String> matches, Runnable check) {
     return locate(document, check).stream()
-        .flatMap(match -> match.withDescendants().stream())
+        .flatMap(match -> {
+          check.run();
+          return match.withDescendants().stream();
+        })
         .filter(match -> match.node.isTextual() && matches.test(match.node.textValue()))
-        .map(Match::path);
+        .map(match -> match.path().toString());
   }
 
   @Override

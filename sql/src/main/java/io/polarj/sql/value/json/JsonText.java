@@ -19,21 +19,27 @@ import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.StringJoiner;
 
 /**
  * Parses and prints JSON. The output sorts object keys by length and then by bytes, and has a space
  * after each comma and colon. Stateless.
  */
 public final class JsonText {
-  private static final int MAX_DEPTH = 100;
+  static final int MAX_DEPTH = 100;
   private static final long NODE_BYTES = 56;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  /** Jackson's table of canonical names would keep the keys of all documents indefinitely. */
   private static final JsonFactory PARSERS =
       JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .streamReadConstraints(
-              StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+              StreamReadConstraints.builder()
+                  .maxStringLength(Integer.MAX_VALUE)
+                  .maxNameLength(Integer.MAX_VALUE)
+                  .build())
           .build();
 
   private JsonText() {}
@@ -167,62 +173,8 @@ public final class JsonText {
     return deepest + 1;
   }
 
-  /** JSON_PRETTY: one item per line, indented by two spaces per level. */
-  public static String pretty(JsonNode node) {
-    return pretty(node, "\n");
-  }
-
-  private static String pretty(JsonNode node, String newline) {
-    if (node.isEmpty()) {
-      return print(node);
-    }
-    String inner = newline + "  ";
-    StringJoiner items = new StringJoiner("," + inner, inner, newline);
-    if (node.isArray()) {
-      node.forEach(item -> items.add(pretty(item, inner)));
-      return "[" + items + "]";
-    }
-    keys(node)
-        .forEach(
-            key -> items.add(print(NODES.textNode(key)) + ": " + pretty(node.get(key), inner)));
-    return "{" + items + "}";
-  }
-
   public static String print(JsonNode node) {
-    if (depth(node) > MAX_DEPTH + 1) {
-      throw SqlError.JSON_DOCUMENT_TOO_DEEP.with(MAX_DEPTH);
-    }
-    StringBuilder text = new StringBuilder();
-    print(node, text);
-    return text.toString();
-  }
-
-  private static void print(JsonNode node, StringBuilder text) {
-    switch (node.getNodeType()) {
-      case OBJECT -> {
-        String separator = "{";
-        for (String key : keys(node)) {
-          text.append(separator);
-          quote(key, text);
-          text.append(": ");
-          print(node.get(key), text);
-          separator = ", ";
-        }
-        text.append(node.isEmpty() ? "{}" : "}");
-      }
-      case ARRAY -> {
-        String separator = "[";
-        for (JsonNode item : node) {
-          text.append(separator);
-          print(item, text);
-          separator = ", ";
-        }
-        text.append(node.isEmpty() ? "[]" : "]");
-      }
-      case STRING -> quote(node.textValue(), text);
-      case NUMBER -> text.append(number(node));
-      default -> text.append(node.asText());
-    }
+    return JsonPrinter.print(node, _ -> {});
   }
 
   /** The names of an object's members in the order in which they are printed. */
@@ -239,7 +191,7 @@ public final class JsonText {
     return keys;
   }
 
-  private static String number(JsonNode node) {
+  static String number(JsonNode node) {
     if (node.isIntegralNumber() && node.canConvertToLong()) {
       return Long.toString(node.longValue());
     }
@@ -284,7 +236,7 @@ public final class JsonText {
         case '\t' -> text.append("\\t");
         default -> {
           if (c < ' ') {
-            text.append(String.format("\\u%04x", (int) c));
+            text.append("\\u").append(HexFormat.of().toHexDigits(c));
           } else {
             text.append(c);
           }
