@@ -434,7 +434,7 @@ public final class StatementExecutor {
     if (told.error() == SqlError.QUERY_INTERRUPTED && session.statement().remainingNanos() <= 0) {
       told = SqlError.QUERY_TIMEOUT.with(); // The time limit has interrupted a wait for a lock.
     }
-    told = session.placement().translate(told);
+    told = session.placement().translate(session.statement().explained(told));
     session.warnings().add(Warnings.Entry.of(told));
     session.counters().rowCount(-1);
     lastError = stranded.redirect(told);

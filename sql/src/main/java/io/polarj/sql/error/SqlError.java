@@ -115,6 +115,10 @@ public enum SqlError implements ErrorCode {
   TOO_MANY_RESULT_COLUMNS(1117, "42000", "Too many columns"),
   OUT_OF_RESOURCES(
       1041, "HY000", "Out of memory. Send smaller values, or give the server more heap"),
+  HEAP_FULL(
+      1041,
+      "HY000",
+      "Out of memory: the server's heap is nearly full, %s, or give the server more heap"),
   GLOBAL_CONNECTION_MEMORY_LIMIT(
       4081,
       "HY000",

@@ -2,8 +2,10 @@ package io.polarj.sql.session;
 
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.StatementHeap;
 import io.polarj.sql.metadata.account.Passwords;
 import io.polarj.sql.session.cpu.ProcessorShare;
 import io.polarj.sql.session.monitor.StatementDigest;
@@ -25,6 +27,7 @@ public final class CurrentStatement {
   private static final int STEPS_PER_CHECK = 8;
 
   private final Clock clock;
+  private final StatementHeap heap;
   private final Allocation planning;
   private final Allocation lists;
   private final Deque<String> enclosing = new ArrayDeque<>();
@@ -47,7 +50,8 @@ public final class CurrentStatement {
   private long deadlineNanos;
   private StatementAttributes attributes;
 
-  CurrentStatement(ConnectionMemory memory, Clock clock) {
+  CurrentStatement(ConnectionMemory memory, StatementHeap heap, Clock clock) {
+    this.heap = heap;
     this.clock = clock;
     this.planning = memory.allocate();
     this.lists = memory.allocate();
@@ -62,6 +66,7 @@ public final class CurrentStatement {
       runner = Thread.currentThread();
       statementKilled = false;
       processor.statementStarted();
+      heap.begin();
       steps = 0;
       id++;
     }
@@ -95,6 +100,7 @@ public final class CurrentStatement {
   void end() {
     text = enclosing.poll();
     if (text == null) {
+      heap.end();
       runner = null;
       planning.close();
       lists.close();
@@ -192,14 +198,14 @@ public final class CurrentStatement {
     hasDeadline = millis > 0;
     if (hasDeadline && !timed) {
       timed = true;
-      timedSinceNanos = System.nanoTime();
+      timedSinceNanos = clock.nanoTime();
     }
     deadlineNanos = timedSinceNanos + millis * 1_000_000;
   }
 
   /** The time until max_execution_time ends the statement; Long.MAX_VALUE without a limit. */
   public long remainingNanos() {
-    return hasDeadline ? deadlineNanos - System.nanoTime() : Long.MAX_VALUE;
+    return hasDeadline ? deadlineNanos - clock.nanoTime() : Long.MAX_VALUE;
   }
 
   /** Counts a step of parsing or planning, and throws after KILL or the deadline. */
@@ -210,10 +216,14 @@ public final class CurrentStatement {
   }
 
   /**
-   * The periodic check of a loop that computes. It may wait while other statements use the CPUs.
+   * The periodic check of a loop that computes. It may wait while other statements use the CPUs, or
+   * while the heap is nearly full.
    */
   void checkInterrupted() {
     checkKilled();
+    if (runner != null) {
+      heap.check();
+    }
     if (Thread.currentThread() == runner && processor.needsSlice()) {
       try {
         processor.awaitSlice(this::waitingForProcessor);
@@ -237,12 +247,20 @@ public final class CurrentStatement {
 
   /** The periodic check of a wait. It never blocks, so the caller may hold a mutex. */
   void checkKilled() {
-    if (hasDeadline && System.nanoTime() - deadlineNanos > 0) {
+    if (hasDeadline && clock.nanoTime() - deadlineNanos > 0) {
       throw SqlError.QUERY_TIMEOUT.with();
     }
     if (statementKilled || connectionKilled) {
       throw SqlError.QUERY_INTERRUPTED.with();
     }
+  }
+
+  /** Replaces the error of KILL if it was the guard of the heap that interrupted the statement. */
+  public SqlException explained(SqlException error) {
+    StatementHeap.Verdict verdict = heap.verdict();
+    return verdict != null && error.error() == SqlError.QUERY_INTERRUPTED
+        ? SqlError.HEAP_FULL.with(verdict.text())
+        : error;
   }
 
   void kill(boolean connection) {

@@ -6,7 +6,9 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
+import io.polarj.sql.memory.HeapGuard;
 import io.polarj.sql.memory.MemoryPool;
+import io.polarj.sql.memory.StatementHeap;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -68,7 +70,11 @@ public final class Session implements EvalSettings {
         new SessionVariables(services.globals(), connectionId, this::changed, this::allocateState);
     this.security = new SessionSecurity(engine, variables, memory);
     this.database = new CurrentDatabase(services, variables, security, tracker);
-    this.statement = new CurrentStatement(memory, services.clock());
+    this.statement =
+        new CurrentStatement(
+            memory,
+            new StatementHeap(HeapGuard.PROCESS, memory, new HeapOwner(this)),
+            services.clock());
     this.warnings = new Warnings(variables, memory.allocate(), this::stateBytes);
     TableLocks tableLocks = new TableLocks(engine, client, memory.allocate());
     this.locks = new SessionLocks(engine, this, tableLocks);

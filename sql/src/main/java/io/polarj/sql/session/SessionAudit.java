@@ -41,6 +41,7 @@ public final class SessionAudit {
           SqlError.PARSE,
           SqlError.QUERY_INTERRUPTED,
           SqlError.QUERY_TIMEOUT,
+          SqlError.HEAP_FULL,
           SqlError.OUT_OF_RESOURCES);
 
   private static final class Running {

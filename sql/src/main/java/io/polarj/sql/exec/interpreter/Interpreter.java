@@ -250,6 +250,7 @@ final class Interpreter {
     return switch (error.error()) {
       case SqlError.QUERY_INTERRUPTED,
           SqlError.QUERY_TIMEOUT,
+          SqlError.HEAP_FULL,
           SqlError.NET_ERROR_ON_WRITE,
           SqlError.SERVER_SHUTDOWN ->
           true;

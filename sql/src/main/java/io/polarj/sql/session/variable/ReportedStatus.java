@@ -2,6 +2,7 @@ package io.polarj.sql.session.variable;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.sql.memory.HeapGuard;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionServices;
@@ -56,6 +57,7 @@ public final class ReportedStatus {
     Map<String, Long> values = new TreeMap<>(engine.counters());
     values.putAll(services.sessions().statistics().status());
     values.put("Global_connection_memory", services.sessions().memory().usedBytes());
+    values.putAll(HeapGuard.PROCESS.status());
     values.putAll(services.sessions().audit().status());
     values.put("Uptime", services.uptimeSeconds());
     values.put("Polarj_newest_lsn", engine.newestLsn());
