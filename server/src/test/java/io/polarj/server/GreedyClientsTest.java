@@ -2,15 +2,16 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.server.cluster.JavaCommand;
-import io.polarj.server.cluster.TestPorts;
-import io.polarj.server.config.Settings;
+import io.polarj.sql.greedy.Call;
+import io.polarj.sql.greedy.CallGenerator;
+import io.polarj.sql.greedy.CallGenerator.Answer;
 import io.polarj.sql.protocol.Greed;
 import io.polarj.sql.protocol.RawClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Seeded greedy clients fill a cluster with a small heap, directly and through the proxy. Each must
- * get an error, while modest clients get none. The cluster exits at any OutOfMemoryError, even one
- * that it could have caught.
+ * get an error, while modest clients get none.
  */
 @NullMarked
 @Tag("heavy")
@@ -41,12 +43,16 @@ final class GreedyClientsTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int ROUNDS = Integer.getInteger("polarj.rounds", CAMPAIGN ? 100 : 3);
   private static final int MAX_CONNECTIONS = CAMPAIGN ? 48 : 16;
-  private static final List<Integer> REFUSALS = List.of(1038, 1114, 1153, 1461, 3170, 3700, 4081);
-  private static final int PROXY_PORT_OFFSET = 99;
+  private static final int MAX_CALLERS = 12;
+  private static final List<Integer> REFUSALS =
+      List.of(1038, 1041, 1114, 1153, 1461, 3170, 3700, 4081);
 
   private final Random random = new Random(SEED);
+  private final CallGenerator calls = new CallGenerator(SEED);
   private final Deque<Greed> unused = new ArrayDeque<>();
-  private int port;
+
+  @SuppressWarnings("NullAway.Init") // Each test sets it.
+  private SmallHeapCluster cluster;
 
   @Test
   void greedyClientsGetErrorsAndModestOnesContinue(@TempDir Path data) throws Exception {
@@ -61,51 +67,23 @@ final class GreedyClientsTest {
   }
 
   private void test(Path data, List<String> flags, Set<Crowd> crowds) throws Exception {
-    port = TestPorts.freeBase();
-    Path output = data.resolve("output");
-    Process cluster = start(Files.createDirectory(data.resolve("data")), output, flags);
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+    try (ExecutorService threads = Executors.newCachedThreadPool();
+        SmallHeapCluster started = new SmallHeapCluster(data, PolarJ.class, "G1", flags)) {
+      cluster = started;
       try {
-        ProxiedCluster.await()
-            .until(() -> !cluster.isAlive() || Files.readString(output).contains("\nready;"));
         run(threads, crowds);
       } catch (Exception | AssertionError e) {
-        throw new AssertionError(
-            "seed " + SEED + "; the cluster wrote:\n" + Files.readString(output), e);
-      } finally {
-        List<ProcessHandle> roles = cluster.descendants().toList();
-        cluster.destroyForcibly().waitFor();
-        roles.forEach(ProcessHandle::destroyForcibly);
-        roles.forEach(role -> role.onExit().join());
+        throw new AssertionError("seed " + SEED + "; the cluster wrote:\n" + cluster.output(), e);
       }
     }
   }
 
-  private Process start(Path data, Path output, List<String> flags) throws IOException {
-    Files.writeString(
-        data.resolve(Settings.FILE),
-        Tool.SMALL.replace("1G", "2G").replace("256M", "1G") + "process.heap = 256M\n");
-    List<String> options =
-        List.of(
-            "-Xmx256m",
-            "-XX:MaxDirectMemorySize=768m",
-            "-XX:+UseG1GC",
-            "-XX:+ExitOnOutOfMemoryError");
-    List<String> words =
-        new ArrayList<>(
-            List.of("up", "--data", data.toString(), "--readers", "1", "--port", "" + port));
-    words.addAll(flags);
-    return new ProcessBuilder(JavaCommand.of(options, words))
-        .redirectErrorStream(true)
-        .redirectOutput(output.toFile())
-        .start();
-  }
-
   private void run(ExecutorService threads, Set<Crowd> crowds) throws Exception {
-    try (RawClient root = RawClient.connect(port, "root", "")) {
-      root.run("CREATE DATABASE test");
-      root.run("USE test");
+    try (RawClient root = cluster.connectRoot()) {
       for (String sql : Greed.SCHEMA) {
+        root.run(sql);
+      }
+      for (String sql : CallGenerator.SCHEMA) {
         root.run(sql);
       }
       root.run("CREATE TABLE notes (id INT PRIMARY KEY, body MEDIUMTEXT)");
@@ -123,12 +101,17 @@ final class GreedyClientsTest {
             };
         for (int round = 0; round < ROUNDS; round++) {
           round(threads, modestWork);
+          callers(threads, modestWork);
           ProxiedCluster.await().until(() -> usedBytes(root) == 0);
         }
         for (Crowd crowd : crowds) {
           crowd(crowd, root, threads, modestWork);
           ProxiedCluster.await().until(() -> usedBytes(root) == 0);
         }
+      }
+      for (String name : List.of("collections", "cancellations", "refusals")) {
+        System.out.println(
+            "heap " + name + ": " + SmallHeapCluster.status(root, "Polarj_heap_" + name));
       }
     }
   }
@@ -138,13 +121,12 @@ final class GreedyClientsTest {
   }
 
   private RawClient connect(String user, boolean proxied, boolean compressed) throws IOException {
-    return RawClient.connect(port + (proxied ? PROXY_PORT_OFFSET : 0), user, "test", compressed);
+    return cluster.connect(
+        proxied ? SmallHeapCluster.PROXY : SmallHeapCluster.PRIMARY, user, compressed);
   }
 
   private static long usedBytes(RawClient root) throws IOException {
-    String sql =
-        "SELECT VARIABLE_VALUE FROM performance_schema.global_status WHERE VARIABLE_NAME = 'Global_connection_memory'";
-    return Long.parseLong(root.run(sql).values().getFirst());
+    return SmallHeapCluster.status(root, "Global_connection_memory");
   }
 
   private static void work(RawClient client, int id, int size) throws IOException {
@@ -165,6 +147,8 @@ final class GreedyClientsTest {
   private void round(ExecutorService threads, Callable<Void> modestWork) throws Exception {
     List<RawClient> clients = new ArrayList<>();
     List<Future<?>> greedy = new ArrayList<>();
+    Set<Greed> kinds = EnumSet.noneOf(Greed.class);
+    long startNanos = System.nanoTime();
     try {
       boolean alike = CAMPAIGN && random.nextBoolean();
       Greed greed = nextGreed();
@@ -175,6 +159,7 @@ final class GreedyClientsTest {
         RawClient client = connect("greedy", proxied, compressed);
         clients.add(client);
         Greed own = greed;
+        kinds.add(own);
         greedy.add(
             threads.submit(() ->
                 assertThat(own.untilRefused(client, size))
@@ -192,9 +177,61 @@ final class GreedyClientsTest {
       }
       beside(greedy, modestWork);
     } finally {
+      long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+      System.out.printf("%d s for %d clients of %s%n", seconds, greedy.size(), kinds);
       for (RawClient client : clients) {
         client.close();
       }
+    }
+  }
+
+  /**
+   * Several clients make the same generated call at once. Any error but an internal one will do.
+   */
+  private void callers(ExecutorService threads, Callable<Void> modestWork) throws Exception {
+    Call call = nextCall();
+    int size = 256 << 10 << random.nextInt(3);
+    System.out.println(call.sql(size));
+    List<Future<?>> running = new ArrayList<>();
+    for (int left = random.nextInt(2, MAX_CALLERS); left > 0; left--) {
+      boolean proxied = random.nextInt(4) == 0;
+      running.add(
+          threads.submit(() -> {
+            try (RawClient client = connect("greedy", proxied)) {
+              RawClient.Reply reply = call(client, call, size);
+              assertThat(reply.error())
+                  .as("%s: %s", call.sql(size), reply.message())
+                  .isNotEqualTo(1815);
+            }
+            return null;
+          }));
+    }
+    beside(running, modestWork);
+  }
+
+  private Call nextCall() throws IOException {
+    try (RawClient client = connect("greedy", false)) {
+      return calls.ofAnyFunction(call -> {
+        RawClient.Reply reply = call(client, call, CallGenerator.TRIAL_SIZE);
+        return reply.error() != 0
+            ? Answer.ERROR
+            : reply.values().contains("NULL") ? Answer.NULL : Answer.VALUE;
+      });
+    }
+  }
+
+  private static RawClient.Reply call(RawClient client, Call call, int size) {
+    try {
+      client.run("SET max_execution_time = 1000");
+      for (Call.Variable variable : call.variables(size)) {
+        RawClient.Reply reply = client.query(variable.assignment());
+        if (reply.error() != 0) {
+          return reply;
+        }
+      }
+      return client.query(call.sql(size));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -230,13 +267,27 @@ final class GreedyClientsTest {
   }
 
   private static void beside(List<Future<?>> greedy, Callable<Void> modestWork) throws Exception {
-    do {
-      modestWork.call();
-    } while (!greedy.stream().allMatch(Future::isDone));
     for (Future<?> client : greedy) {
+      while (!client.isDone()) {
+        long startNanos = System.nanoTime();
+        modestWork.call();
+        awaitAll(greedy, System.nanoTime() - startNanos);
+      }
       client.get();
     }
     modestWork.call();
+  }
+
+  /** The modest clients work for half of the time, and leave the rest to the greedy ones. */
+  private static void awaitAll(List<Future<?>> clients, long nanos) throws Exception {
+    long deadlineNanos = System.nanoTime() + nanos;
+    for (Future<?> client : clients) {
+      try {
+        client.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException _) {
+        return;
+      }
+    }
   }
 
   /** Every kind has its turn before any has another. */

@@ -26,12 +26,14 @@ public final class TestSessions {
 
   /** A session with all privileges, in the database "test". */
   public static Session open(Engine engine, boolean readOnlyPort) {
-    Session session =
-        new Session(
-            7,
-            new SessionServices(
-                engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0),
-            readOnlyPort);
+    return open(
+        new SessionServices(
+            engine, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0),
+        readOnlyPort);
+  }
+
+  public static Session open(SessionServices services, boolean readOnlyPort) {
+    Session session = new Session(7, services, readOnlyPort);
     session.security().logInAsSystem();
     session.security().user("root@localhost");
     session.database().use("test");
