@@ -88,7 +88,7 @@ public record BatchTop(
 
   private Batch first(Batch batch, int count, Execution context) {
     IntBinaryOperator[] keys = new IntBinaryOperator[types.size()];
-    Arrays.setAll(keys, key -> comparator(batch, key));
+    Arrays.setAll(keys, key -> comparator(batch, key, context));
     IntBinaryOperator ascending =
         (a, b) -> {
           for (int key = 0; key < keys.length; key++) {
@@ -102,12 +102,15 @@ public record BatchTop(
     return batch.take(RowHeap.lowest(batch.size(), count, ascending, context::checkInterrupted));
   }
 
-  private IntBinaryOperator comparator(Batch batch, int key) {
+  private IntBinaryOperator comparator(Batch batch, int key, Execution context) {
     Vector vector = batch.field(order.fields()[key]);
     LongBinaryOperator numeric = vector.order(types.get(key));
     if (numeric == null) {
       @Nullable Object[] values = vector.boxed();
-      return (a, b) -> order.orders()[key].compare(values[a], values[b]);
+      return (a, b) -> {
+        context.checkInterruptedIfLong(values[a]);
+        return order.orders()[key].compare(values[a], values[b]);
+      };
     }
     long[] numbers = vector.numbers();
     return (a, b) ->

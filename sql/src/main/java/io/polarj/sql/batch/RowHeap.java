@@ -26,6 +26,9 @@ final class RowHeap {
     Arrays.setAll(rows, i -> backward ? size - 1 - i : i);
     for (int at = rows.length / 2 - 1; at >= 0; at--) {
       heap.siftDown(at, rows.length);
+      if ((at & CHECK_MASK) == CHECK_MASK) {
+        checkInterrupted.run();
+      }
     }
     for (int i = rows.length; i < size; i++) {
       int row = backward ? size - 1 - i : i;

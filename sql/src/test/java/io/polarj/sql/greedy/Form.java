@@ -28,7 +28,8 @@ record Form(String name, String sql, int minArguments, int maxArguments) {
   static final List<String> SCHEMA =
       List.of(
           "CREATE TABLE series (id INT PRIMARY KEY, word VARCHAR(20), FULLTEXT (word))",
-          "INSERT INTO series WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 63) SELECT 64 * a.i + b.i, 'aaa' FROM n a, n b");
+          "INSERT INTO series WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 63) SELECT 64 * a.i + b.i, 'aaa' FROM n a, n b",
+          "CREATE TABLE unindexed ENGINE = MyISAM SELECT REPEAT('aaa ', id) word FROM series LIMIT 16");
 
   private static final int MAX_LISTED = 6;
   private static final String ROWS = " FROM series WHERE id < ? DIV 256";
@@ -61,6 +62,7 @@ record Form(String name, String sql, int minArguments, int maxArguments) {
           syntax("ESCAPE", "# LIKE # ESCAPE #"),
           syntax("COLLATE", "# COLLATE utf8mb4_general_ci < #", "# COLLATE utf8mb4_0900_as_cs = #"),
           syntax("CONVERT", "CONVERT(# USING latin1)", "CONVERT(# USING utf8mb4)"),
+          syntax("MATCH WITHOUT INDEX", "MATCH (word) AGAINST (# IN BOOLEAN MODE) FROM unindexed"),
           syntax("MEMBER OF", "# MEMBER OF (#)"),
           syntax(
               "MATCH",

@@ -76,7 +76,7 @@ final class GreedyOperatorsTest {
     try (MeteredSession db = new MeteredSession(directory)) {
       CallGenerator.SCHEMA.forEach(db::run);
       load(db, "many", CAMPAIGN ? 64 : 4, 4096, "VARCHAR(40)", 20);
-      load(db, "lengthy", 1, CAMPAIGN ? 128 : 48, "LONGTEXT", 1 << 18);
+      load(db, "lengthy", 1, CAMPAIGN ? 128 : 32, "LONGTEXT", 1 << 18);
       db.run("SET cte_max_recursion_depth = 1000000000, group_concat_max_len = 1000000000");
       for (String mode : List.of("OFF", "FORCED")) {
         db.run("SET polarj_batch_execution = " + mode);

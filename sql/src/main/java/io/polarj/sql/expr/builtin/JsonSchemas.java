@@ -15,6 +15,7 @@ import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.AbstractKeyword;
+import com.networknt.schema.keyword.AnnotationKeyword;
 import com.networknt.schema.keyword.BaseKeywordValidator;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
@@ -28,8 +29,13 @@ import java.util.regex.Pattern;
 
 /** Validates documents against JSON Schema draft 4. A schema can never load another resource. */
 final class JsonSchemas {
+  /** By default, the library logs each unknown keyword, and keeps its name indefinitely. */
   private static final Dialect DIALECT =
-      Dialect.builder(Dialects.getDraft4()).keyword(new UniqueItems()).build();
+      Dialect.builder(Dialects.getDraft4())
+          .keyword(new UniqueItems())
+          .unknownKeywordFactory((name, _) -> new AnnotationKeyword(name))
+          .build();
+
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(
           SpecificationVersion.DRAFT_4,
