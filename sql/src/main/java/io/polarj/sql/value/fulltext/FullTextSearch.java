@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,8 +65,20 @@ public final class FullTextSearch {
   }
 
   /** Locking searches visit the index in key order, so that they do not deadlock on postings. */
-  private static List<Term> terms(Query query) {
-    return query.terms().distinct().sorted(Comparator.comparing(Term::word)).toList();
+  private List<Term> terms(Query searched) {
+    Set<Term> distinct = new LinkedHashSet<>();
+    searched
+        .terms()
+        .forEach(term -> {
+          context.tick();
+          distinct.add(term);
+        });
+    return distinct.stream()
+        .sorted((a, b) -> {
+          context.tick();
+          return a.word().compareTo(b.word());
+        })
+        .toList();
   }
 
   /** Adds the other words of all rows that the query finds, as InnoDB does. */
