@@ -67,8 +67,8 @@ final class SmallHeapCluster implements AutoCloseable {
 
   static long status(RawClient client, String name) throws IOException {
     String sql =
-        "SELECT VARIABLE_VALUE FROM performance_schema.global_status WHERE VARIABLE_NAME = '%s'";
-    return Long.parseLong(client.run(sql.formatted(name)).values().getFirst());
+        "SELECT VARIABLE_VALUE FROM performance_schema.global_status WHERE VARIABLE_NAME = ";
+    return Long.parseLong(client.run(sql + "'" + name + "'").values().getFirst());
   }
 
   String output() throws IOException {

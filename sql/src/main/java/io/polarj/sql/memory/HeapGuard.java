@@ -269,6 +269,7 @@ public final class HeapGuard {
   }
 
   /** Checks the condition at each notification, and periodically. */
+  @SuppressWarnings("WaitNotInLoop") // The loop is in Uninterruptible.
   private synchronized void waitWhile(BooleanSupplier condition) {
     Uninterruptible.waitWhile(condition, () -> wait(POLL_MILLIS));
   }

@@ -2,7 +2,6 @@ package io.polarj.sql.greedy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -199,9 +198,10 @@ record Argument(String name, Family family, String use, @Nullable IntFunction<St
 
   private static Argument repeated(
       Family family, String name, String start, String part, String end) {
-    String sql = "CONCAT('%s', REPEAT('%s', %d), '%s')";
     return huge(
-        family, name, n -> String.format(Locale.ROOT, sql, start, part, n / part.length(), end));
+        family,
+        name,
+        n -> "CONCAT('%s', REPEAT('%s', %d), '%s')".formatted(start, part, n / part.length(), end));
   }
 
   private static Argument listed(
