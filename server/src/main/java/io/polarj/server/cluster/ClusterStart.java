@@ -103,7 +103,12 @@ public record ClusterStart(
     plan.settings().warnings().forEach(LOG::warn);
     BackupTargets.keyWarning(plan.settings()).ifPresent(LOG::warn);
     long heapBytes = processes ? Long.MAX_VALUE : Runtime.getRuntime().maxMemory();
-    MemoryPlan.of(plan, processes).warnings(MemoryPlan.hostBytes(), heapBytes).forEach(LOG::warn);
+    if (processes) {
+      MemoryPlan.requireProcessHeap(plan.settings());
+    }
+    MemoryPlan memory = MemoryPlan.of(plan, processes);
+    memory.requireFits(MemoryPlan.hostBytes(), heapBytes);
+    memory.warnings(MemoryPlan.hostBytes(), heapBytes).forEach(LOG::warn);
     DescriptorLimit.warning(plan, processes).ifPresent(LOG::warn);
     Founding.checkFounder(plan, standby);
     return plan;

@@ -69,6 +69,9 @@ sealed interface HostPlan permits OneHostPlan, MultiHostPlan {
   /** Runs before the first node starts. Returns the endpoints that already serve. */
   List<String> prepareNodes(ClientRouter router, TopologyConnection topology);
 
+  /** Called before a node of this host stops on an operator's command, or starts on one. */
+  void rememberRemoval(boolean removed);
+
   /** The client port for a node that an operator adds. */
   int choosePort();
 

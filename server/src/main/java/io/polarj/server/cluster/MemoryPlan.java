@@ -3,7 +3,9 @@ package io.polarj.server.cluster;
 import com.sun.management.OperatingSystemMXBean;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.config.DatabaseKeys;
+import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.List;
 record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
   /** A frame of 16 KiB has about 256 bytes of objects in the heap. */
   private static final int POOL_BYTES_PER_HEAP_BYTE = 64;
+
+  private static final long MIN_PROCESS_HEAP_BYTES = 8 << 20;
 
   static MemoryPlan of(HostPlan plan, boolean processes) {
     Settings settings = plan.settings();
@@ -41,6 +45,29 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
   /** The frame descriptors may fill a quarter of this, because queries can take half of a heap. */
   static long heapForPools(long poolBytes) {
     return 4 * poolBytes / POOL_BYTES_PER_HEAP_BYTE;
+  }
+
+  /** Refuses pools whose frame descriptors, even at half of their usual size, cannot be created. */
+  void requireFits(long hostBytes, long heapBytes) {
+    if (poolBytes / POOL_BYTES_PER_HEAP_BYTE / 2 > Math.min(hostBytes, heapBytes)) {
+      throw new StartException(
+          ("buffer pools of %s need %s of heap for their frame descriptors, but only %s are"
+                  + " available; lower buffer.pool.size or replica.buffer.pool.size, or raise -Xmx in POLARJ_JAVA_OPTS")
+              .formatted(
+                  ByteSize.format(poolBytes),
+                  ByteSize.format(poolBytes / POOL_BYTES_PER_HEAP_BYTE),
+                  ByteSize.format(Math.min(hostBytes, heapBytes))));
+    }
+  }
+
+  /** The processes of PolarCtrl and PolarSwitch have no other heap. */
+  static void requireProcessHeap(Settings settings) {
+    if (settings.processHeap() < MIN_PROCESS_HEAP_BYTES) {
+      throw new StartException(
+          "process.heap = %s is too small for a role's process; remove the setting, whose default is %s"
+              .formatted(
+                  settings.text(ProcessKeys.PROCESS_HEAP), ProcessKeys.PROCESS_HEAP.defaultText()));
+    }
   }
 
   /** {@code heapBytes} is the heap that the pools' frame descriptors must fit into. */

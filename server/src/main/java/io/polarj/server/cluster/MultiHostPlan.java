@@ -5,6 +5,7 @@ import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.NodeRemoval;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.route.ClientRouter;
@@ -30,7 +31,9 @@ record MultiHostPlan(Path data, ClusterIdentity cluster, Settings settings, Port
   @Override
   public List<RoleSpec.Node> nodes() {
     String name = cluster.hosts().self().node();
-    return runs(Host.Role.DATABASE) ? List.of(node(name, choosePort())) : List.of();
+    return runs(Host.Role.DATABASE) && !new NodeRemoval(data).isRecorded()
+        ? List.of(node(name, choosePort()))
+        : List.of();
   }
 
   /** The node is a replica that keeps its pool when it is promoted. */
@@ -85,6 +88,11 @@ record MultiHostPlan(Path data, ClusterIdentity cluster, Settings settings, Port
     return List.of(
         "%-20s jdbc:mysql://%s:%d/   (wherever it runs)"
             .formatted("primary", settings.sqlHost(), ports.primary()));
+  }
+
+  @Override
+  public void rememberRemoval(boolean removed) {
+    new NodeRemoval(data).set(removed);
   }
 
   @Override

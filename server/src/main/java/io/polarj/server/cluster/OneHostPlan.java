@@ -6,6 +6,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.config.VolumeNeeds;
 import io.polarj.server.route.ClientRouter;
 import io.polarj.server.standby.StandbySetup;
 import io.polarj.storage.protocol.DiskState;
@@ -74,6 +75,10 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
     return List.of();
   }
 
+  /** The next start begins with {@code --readers} replicas again. */
+  @Override
+  public void rememberRemoval(boolean removed) {}
+
   @Override
   public int choosePort() {
     return ports.firstFree();
@@ -99,6 +104,7 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
       RestoredDatabase restored = new RestoredDatabase(data);
       long restoredBytes = restored.pending() ? restored.requireFits(settings.volumeBytes()) : 0;
       checkSpace(settings.newClusterBytes() + 3 * restoredBytes);
+      new VolumeNeeds(settings).check();
     }
   }
 
@@ -107,8 +113,14 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
       long free = Files.getFileStore(data).getUsableSpace();
       if (free < needed) {
         throw new StartException(
-            "%s has %d MiB of disk free and a new cluster needs %d: free some or choose another directory with --data"
-                .formatted(data, free >> 20, needed >> 20));
+            "%s has %d MiB of disk free and a new cluster needs %d: free some, choose another directory with --data, or lower %s"
+                .formatted(
+                    data,
+                    free >> 20,
+                    needed >> 20,
+                    cluster.usesLog()
+                        ? "lognode.size or disk.wal.size"
+                        : "redo.file.size or disk.wal.size"));
       }
     } catch (IOException e) {
       throw new StartException("cannot determine the free disk space for " + data + ": " + e, e);

@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.StartException;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,7 +42,9 @@ record StartupWait(Optional<Duration> limit, Consumer<String> progress) {
         step.run();
         return "";
       } catch (StartException e) {
-        if (limit.isPresent() || Thread.currentThread().isInterrupted()) {
+        if (limit.isPresent()
+            || e instanceof ConfigurationException
+            || Thread.currentThread().isInterrupted()) {
           throw e;
         }
         LOG.error("{}; retrying", e.getMessage());

@@ -120,9 +120,19 @@ final class Supervisor implements Cluster {
     router = new ClientRouter(ports.host(), relay.orElse(local));
     endpoints.addAll(plan.prepareNodes(router, topology));
     topology.observe(this::follow);
-    List<RoleSpec.Node> all = plan.nodes();
+    List<RoleSpec.Node> all = plan.nodes().stream().filter(node -> !isRemoving(node)).toList();
     startNodes(all.stream().limit(1).toList());
     startNodes(all.stream().skip(1).toList());
+  }
+
+  /** An operator can remove a node while its host is down. */
+  private boolean isRemoving(RoleSpec.Node node) {
+    return topology
+        .view()
+        .topology()
+        .member(node.name())
+        .filter(member -> member.phase() == Member.Phase.REMOVING)
+        .isPresent();
   }
 
   private void startNodes(List<RoleSpec.Node> specs) {
@@ -182,6 +192,7 @@ final class Supervisor implements Cluster {
   private void add(String name) {
     int port = 0;
     try {
+      plan.rememberRemoval(false);
       port = plan.choosePort();
       router.listen(port);
       nodes.start(List.of(plan.node(name, port)), this::nodeExited);
@@ -193,6 +204,7 @@ final class Supervisor implements Cluster {
   }
 
   private void remove(String name, int port) {
+    plan.rememberRemoval(true);
     plan.releasePort(router, port);
     nodes.stop(name);
     topology.execute(TopologyAction.FORGET, name, 0);

@@ -27,7 +27,8 @@ public final class ReaderCommand {
   @Command(
       name = "add",
       mixinStandardHelpOptions = true,
-      description = "Start a replica on the next free port. It runs until the cluster stops.")
+      description =
+          "Start a replica on the next free port. On one host, it runs until the cluster stops.")
   static final class Add implements Callable<Integer> {
     @Mixin private DataOption data;
 
@@ -67,7 +68,8 @@ public final class ReaderCommand {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description = "Drain and stop a replica, and close its port.")
+      description =
+          "Drain and stop a replica, and close its port. On one host, it returns with the next start; on several, only with `reader add`.")
   static final class Remove implements Callable<Integer> {
     @Mixin private DataOption data;
 

@@ -14,6 +14,7 @@ import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.NodeRemoval;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.health.ClusterFacts;
@@ -72,7 +73,11 @@ public final class HostCommand {
       ClusterIdentity cluster = RemoteCtrl.running(data.path());
       if (local) {
         LocalHealth health = new LocalHealth(cluster.hosts().self());
-        waitFor(() -> health.problem(storage, topology.view()), STABLE_POLLS, seconds);
+        NodeRemoval removal = new NodeRemoval(data.path());
+        waitFor(
+            () -> health.problem(storage, topology.view(), removal.isRecorded()),
+            STABLE_POLLS,
+            seconds);
         out().println("this host has joined the cluster");
         return;
       }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record LocalHealth(Host host) {
   /** What the host still lacks, or an empty string. */
-  String problem(StorageAdmin storage, TopologyView view) {
+  String problem(StorageAdmin storage, TopologyView view, boolean nodeRemoved) {
     List<Integer> up =
         storage.nodes().stream().filter(StorageAdmin::reports).map(NodeView::node).toList();
     if (!up.containsAll(host.disks().keySet())) {
@@ -38,7 +38,9 @@ record LocalHealth(Host host) {
     if (storage.store().filter(this::lacksStore).isPresent()) {
       return "this host's PolarCtrl has no current copy of its store";
     }
-    return !host.runs(Host.Role.DATABASE) || serves(view) ? "" : host.node() + " does not serve";
+    return !host.runs(Host.Role.DATABASE) || nodeRemoved || serves(view)
+        ? ""
+        : host.node() + " does not serve";
   }
 
   /** A rebuild first removes the lost replica, so its chunk lists none on the host for a while. */

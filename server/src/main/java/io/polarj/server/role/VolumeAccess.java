@@ -35,6 +35,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.VolumeKeys;
+import io.polarj.server.config.VolumeNeeds;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -322,13 +323,16 @@ public final class VolumeAccess implements AutoCloseable {
 
   private static VolumeInfo create(
       PolarCtrlClient client, ClusterIdentity cluster, Settings settings) {
+    VolumeNeeds needs = new VolumeNeeds(settings);
+    needs.check();
     try {
       return new BlockingPolarCtrl(client)
           .createVolume(
               cluster.volume(), settings.volumeBytes(), settings.chunkBytes(), settings.copies())
           .volume();
     } catch (IOException e) {
-      throw new StartException("creating the volume: " + e.getMessage(), e);
+      throw new StartException(
+          "creating the volume with " + needs.describe() + ": " + e.getMessage(), e);
     }
   }
 

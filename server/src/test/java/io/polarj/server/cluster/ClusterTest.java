@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -22,6 +23,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** End to end in one process: commits through JDBC on the primary, and reads on the replicas. */
 final class ClusterTest {
@@ -128,6 +131,40 @@ final class ClusterTest {
         .hasMessageContaining("damaged");
     assertThat(data.toFile().list())
         .containsExactlyInAnyOrder(Settings.FILE, ClusterIdentity.FILE, "lock");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "volume.size = 128M;chunk.size = 64M, volume.size = 128M",
+    "volume.size = 64M;chunk.size = 64M;volume.size.max = 128M, volume.size.max = 128M",
+    "volume.size = 8M;chunk.size = 1M;volume.size.max = 1G, volume.size = 8M",
+    "disk.size = 128M, disk.size = 128M"
+  })
+  void sizesWithoutSpaceForATableAreRefusedBeforeAnythingIsCreated(String lines, String cause)
+      throws IOException {
+    Files.writeString(data.resolve(Settings.FILE), lines.replace(';', '\n'));
+    assertThatThrownBy(() -> start(0))
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageStartingWith(cause + " is too small");
+    assertThat(ClusterIdentity.read(data)).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"buffer.pool.size, 128T", "replica.buffer.pool.size, 128T", "process.heap, 1M"})
+  void memoryThatNoProcessCanHaveIsRefused(String key, String value) throws IOException {
+    Files.writeString(data.resolve(Settings.FILE), key + " = " + value);
+    assertThatThrownBy(() -> new ClusterStart(data, 1, port, true).run(_ -> {}))
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageContaining(key);
+  }
+
+  @Test
+  void anExistingClusterStartsWithSizesThatANewOneMayNotHave() throws IOException {
+    start(0).close();
+    Files.writeString(data.resolve(Settings.FILE), SMALL + "redo.file.size = 1G\n");
+    try (Cluster cluster = start(0)) {
+      assertThat(cluster.endpoints()).isNotEmpty();
+    }
   }
 
   @Test
