@@ -3,16 +3,12 @@ package io.polarj.proxy;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerDomainSocketChannel;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.handler.ssl.SslHandler;
@@ -20,6 +16,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.DeadPeerWatch;
 import io.polarj.platform.net.HostNames;
+import io.polarj.platform.net.Listeners;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.proxied.LinkServer;
@@ -77,8 +74,8 @@ public final class LinkSockets {
             1, new DefaultThreadFactory("link-acceptor", true), EpollIoHandler.newFactory());
     Runnable stop = () -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     Channel listener =
-        tls == null ? new EpollServerDomainSocketChannel() : new EpollServerSocketChannel();
-    listener.pipeline().addLast(new Acceptor(server));
+        (tls == null ? Listeners.UNIX : Listeners.EPOLL)
+            .open("the socket for the proxy's links", link -> accept(group.next(), link, server));
     group.register(listener).awaitUninterruptibly();
     SocketAddress address =
         tls == null
@@ -146,26 +143,11 @@ public final class LinkSockets {
     }
   }
 
-  private final class Acceptor extends ChannelInboundHandlerAdapter {
-    private final LinkServer server;
-
-    Acceptor(LinkServer server) {
-      this.server = server;
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object accepted) {
-      Channel link = (Channel) accepted;
-      if (admit(context.channel().eventLoop(), link)) {
-        server.serve(link, tls == null ? List.of() : List.of(new SslHandler(tls.serverEngine())));
-      } else {
-        link.unsafe().closeForcibly();
-      }
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.error("cannot accept a link from the proxy", cause);
+  private void accept(EventLoop loop, Channel link, LinkServer server) {
+    if (admit(loop, link)) {
+      server.serve(link, tls == null ? List.of() : List.of(new SslHandler(tls.serverEngine())));
+    } else {
+      link.unsafe().closeForcibly();
     }
   }
 }

@@ -2,18 +2,16 @@ package io.polarj.proxy;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
+import io.polarj.platform.net.Listeners;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
@@ -86,7 +84,9 @@ public final class ProxyServer implements AutoCloseable {
     group =
         new MultiThreadIoEventLoopGroup(
             loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
-    listener = new EpollServerSocketChannel(); // The group has loaded the native library.
+    listener =
+        Listeners.EPOLL.open(
+            "the proxy's port", this::accept); // The group has loaded the native library.
     PeriodicTask.start(group, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -98,7 +98,6 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   public void listen(String host, int port) throws IOException {
-    listener.pipeline().addLast(new Acceptor());
     group.register(listener).awaitUninterruptibly();
     ChannelFuture bound = listener.bind(new InetSocketAddress(host, port)).awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -166,21 +165,12 @@ public final class ProxyServer implements AutoCloseable {
     thread.start(() -> serve(client, thread.eventLoop(), thread));
   }
 
-  private final class Acceptor extends ChannelInboundHandlerAdapter {
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object accepted) {
-      Channel client = (Channel) accepted;
-      if (shared.localNodes().isEmpty()) {
-        EventLoop loop = group.next();
-        loop.execute(() -> serve(client, loop, null));
-      } else {
-        serveOnOwnThread(client);
-      }
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.error("the proxy cannot accept a connection", cause);
+  private void accept(Channel client) {
+    if (shared.localNodes().isEmpty()) {
+      EventLoop loop = group.next();
+      loop.execute(() -> serve(client, loop, null));
+    } else {
+      serveOnOwnThread(client);
     }
   }
 

@@ -1,11 +1,13 @@
 package io.polarj.proxy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.ConnectionFailures;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
@@ -19,8 +21,13 @@ import org.jspecify.annotations.Nullable;
 /** A link to a node in another process. Confined to its loop. */
 @NullMarked
 final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo.Link {
+  private static final ConnectionFailures FAILURES =
+      new ConnectionFailures("connect the proxy to a node");
+
   private final BiConsumer<SocketLink, LinkFrame> received;
-  private final Channel channel;
+
+  /** Null if no socket could be opened. */
+  private final @Nullable Channel channel;
 
   /** The frames that wait for the connection; null once it is established. */
   private @Nullable List<LinkFrame> early = new ArrayList<>();
@@ -32,15 +39,27 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
       BiConsumer<SocketLink, LinkFrame> received,
       Consumer<SocketLink> closed) {
     this.received = received;
-    ChannelFuture connected = sockets.connect(loop, node, this);
-    channel = connected.channel();
-    var _ = connected.addListener(_ -> established(connected));
-    var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> closed.accept(this)));
+    channel = connect(sockets, loop, node);
+    if (channel == null) {
+      loop.execute(() -> closed.accept(this));
+    } else {
+      var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> closed.accept(this)));
+    }
+  }
+
+  private @Nullable Channel connect(LinkSockets sockets, EventLoop loop, Address node) {
+    try {
+      ChannelFuture connected = sockets.connect(loop, node, this);
+      return connected.addListener(_ -> established(connected)).channel();
+    } catch (ChannelException e) {
+      FAILURES.report(e);
+      return null;
+    }
   }
 
   private void established(ChannelFuture connected) {
     if (!connected.isSuccess()) {
-      ClientHandler.closeAfter(connected.cause(), channel);
+      ClientHandler.closeAfter(connected.cause(), connected.channel());
     } else if (early != null) {
       List<LinkFrame> frames = early;
       early = null;
@@ -49,14 +68,16 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
   }
 
   void reading(boolean value) {
-    channel.config().setAutoRead(value);
+    if (channel != null) {
+      channel.config().setAutoRead(value);
+    }
   }
 
   @Override
   public void send(LinkFrame frame) {
     if (early != null) {
       early.add(frame);
-    } else {
+    } else if (channel != null) {
       LinkCodec.write(channel, frame);
       channel.flush();
     }
@@ -64,7 +85,9 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
 
   @Override
   public void close() {
-    var _ = channel.close();
+    if (channel != null) {
+      var _ = channel.close();
+    }
   }
 
   @Override
@@ -74,6 +97,6 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    ClientHandler.closeAfter(cause, channel);
+    ClientHandler.closeAfter(cause, context.channel());
   }
 }

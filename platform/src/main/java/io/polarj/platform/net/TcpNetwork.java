@@ -13,13 +13,10 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.netty.channel.epoll.EpollServerDomainSocketChannel;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -103,7 +100,7 @@ public final class TcpNetwork implements Network {
   public void listen(Address address, MessageHandler handler) {
     ServerBootstrap tcp =
         server(handler)
-            .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .channelFactory(Listeners.tcp(epoll).factory(address.toString()))
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true);
@@ -114,7 +111,7 @@ public final class TcpNetwork implements Network {
     if (usesHostSockets()) {
       ServerBootstrap named =
           server(handler)
-              .channel(EpollServerDomainSocketChannel.class)
+              .channelFactory(Listeners.UNIX.factory("the Unix socket of " + address))
               .childOption(ChannelOption.SO_SNDBUF, HostSockets.SEND_BYTES);
       bind(named, HostSockets.name(here), address);
     }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.server.PolarCtrlServer;
@@ -34,7 +32,6 @@ import org.slf4j.LoggerFactory;
 public final class AdminServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
   private static final int MAX_BODY_BYTES = 64 << 10;
-  private static final int BACKLOG = 16;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PolarCtrlServer ctrl;
@@ -73,8 +70,7 @@ public final class AdminServer implements AutoCloseable {
       AdminExtension extension,
       Optional<SSLContext> tls)
       throws IOException {
-    HttpServer http =
-        tls.isEmpty() ? HttpServer.create(address, BACKLOG) : https(address, tls.get());
+    HttpServer http = HttpListeners.open(address, tls);
     AdminServer server =
         new AdminServer(
             ctrl,
@@ -87,12 +83,6 @@ public final class AdminServer implements AutoCloseable {
     extension.start(ctrl);
     http.start();
     return server;
-  }
-
-  private static HttpServer https(InetSocketAddress address, SSLContext tls) throws IOException {
-    HttpsServer https = HttpsServer.create(address, BACKLOG);
-    https.setHttpsConfigurator(new HttpsConfigurator(tls));
-    return https;
   }
 
   /** Every route of a server with that extension, such as {@code POST /v1/plans/ID/cancel}. */

@@ -3,21 +3,20 @@ package io.polarj.server.route;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.loop.PeriodicTask;
+import io.polarj.platform.net.ConnectionFailures;
+import io.polarj.platform.net.Listeners;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
 import java.net.InetAddress;
@@ -30,8 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Listens on the client ports and offers each connection to the port's destinations in order. While
@@ -39,7 +36,6 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class ClientRouter implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientRouter.class);
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long RETRY_MILLIS = 250;
   private static final int MAX_WAITING = 4096;
@@ -55,6 +51,8 @@ public final class ClientRouter implements AutoCloseable {
   private final String host;
   private final Handoff handoff;
   private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
+
+  private final ConnectionFailures failures = new ConnectionFailures("pass a client to a node");
 
   // Confined to the loop.
   private final List<Client> waiting = new ArrayList<>();
@@ -85,9 +83,11 @@ public final class ClientRouter implements AutoCloseable {
 
   private Channel bind(InetSocketAddress address, int port) {
     Channel server =
-        Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        Listeners.tcp(Epoll.isAvailable())
+            .open(
+                "port " + port,
+                client -> offer(new Client(client, port, System.nanoTime() + WAIT_NANOS), 0));
     server.config().setOption(ChannelOption.SO_REUSEADDR, true);
-    server.pipeline().addLast(new Acceptor(port));
     loop.register(server).awaitUninterruptibly();
     ChannelFuture bound = server.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
@@ -133,8 +133,13 @@ public final class ClientRouter implements AutoCloseable {
     if (group.isShuttingDown()) {
       client.channel().unsafe().closeForcibly();
     } else if (choice < destinations.size()) {
-      handoff.offer(
-          loop, client.channel(), destinations.get(choice), () -> offer(client, choice + 1));
+      try {
+        handoff.offer(
+            loop, client.channel(), destinations.get(choice), () -> offer(client, choice + 1));
+      } catch (ChannelException e) {
+        failures.report(e);
+        offer(client, destinations.size());
+      }
     } else if (System.nanoTime() - client.deadlineNanos() < 0 && waiting.size() < MAX_WAITING) {
       waiting.add(client);
     } else {
@@ -154,24 +159,6 @@ public final class ClientRouter implements AutoCloseable {
             .addListener(_ -> {
               var _ = client.writeAndFlush(packet).addListener(ChannelFutureListener.CLOSE);
             });
-  }
-
-  private final class Acceptor extends ChannelInboundHandlerAdapter {
-    private final int port;
-
-    Acceptor(int port) {
-      this.port = port;
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object accepted) {
-      offer(new Client((Channel) accepted, port, System.nanoTime() + WAIT_NANOS), 0);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.error("cannot accept a connection on port {}", port, cause);
-    }
   }
 
   /** Closes the ports. Connections that nodes have taken over stay open. */

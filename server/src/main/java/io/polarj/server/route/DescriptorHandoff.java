@@ -2,6 +2,7 @@ package io.polarj.server.route;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
@@ -54,10 +55,11 @@ public final class DescriptorHandoff implements Handoff {
   @Override
   public void offer(EventLoop loop, Channel client, Destination to, Runnable onDeclined) {
     Transfer transfer = new Transfer(client, onDeclined);
+    Channel control = new EpollDomainSocketChannel(); // A bootstrap would hide its failure.
     transfer.control =
         new Bootstrap()
             .group(loop)
-            .channel(EpollDomainSocketChannel.class)
+            .channelFactory((ChannelFactory<Channel>) () -> control)
             .handler(transfer)
             .connect(address(cluster, to))
             .channel();

@@ -9,13 +9,13 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.DomainSocketReadMode;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Listeners;
 import io.polarj.server.config.StartException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -34,7 +34,7 @@ public final class DescriptorReceiver implements AutoCloseable {
       ChannelFuture bound =
           new ServerBootstrap()
               .group(loop)
-              .channel(EpollServerDomainSocketChannel.class)
+              .channelFactory(Listeners.UNIX.factory("the router's socket of " + name))
               .childOption(
                   UnixChannelOption.DOMAIN_SOCKET_READ_MODE, DomainSocketReadMode.FILE_DESCRIPTORS)
               .childHandler(new Control(node, endpoint))

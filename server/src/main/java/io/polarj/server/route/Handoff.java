@@ -6,7 +6,10 @@ import java.util.function.Function;
 
 /** Transfers accepted connections to nodes. Called on the router's loop. */
 public interface Handoff {
-  /** Offers an unregistered channel. If the node declines, the caller still owns the channel. */
+  /**
+   * Offers an unregistered channel. If the node declines, the caller still owns the channel. The
+   * same holds after a {@code ChannelException}, which means that no socket could be opened.
+   */
   void offer(EventLoop loop, Channel client, Destination to, Runnable onDeclined);
 
   /** Disconnects the clients of the previous primary, if that node might fail to do so itself. */

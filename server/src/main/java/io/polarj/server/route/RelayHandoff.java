@@ -3,6 +3,7 @@ package io.polarj.server.route;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -56,10 +57,11 @@ public final class RelayHandoff implements Handoff {
       return;
     }
     Relay relay = new Relay(client, remote.host(), to.endpoint());
+    Channel socket = new EpollSocketChannel(); // A bootstrap would hide its failure.
     Channel node =
         new Bootstrap()
             .group(loop)
-            .channel(EpollSocketChannel.class)
+            .channelFactory((ChannelFactory<Channel>) () -> socket)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .handler(relay)
             .register()

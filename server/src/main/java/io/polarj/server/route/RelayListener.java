@@ -11,13 +11,13 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.handler.codec.FixedLengthFrameDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.DeadPeerWatch;
+import io.polarj.platform.net.Listeners;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.protocol.MySqlServer;
@@ -44,7 +44,7 @@ public final class RelayListener implements AutoCloseable {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loop)
-            .channel(EpollServerSocketChannel.class)
+            .channelFactory(Listeners.EPOLL.factory("the relay port " + address))
             .option(ChannelOption.SO_REUSEADDR, true)
             .childHandler(
                 new ChannelInitializer<>() {

@@ -31,7 +31,14 @@ final class Connection implements ServedConnection, Runnable {
 
   @Override
   public void run() {
-    DirectPackets packets = new DirectPackets(accepted, ioHandlers, server, session);
+    DirectPackets packets;
+    try {
+      packets = new DirectPackets(accepted, ioHandlers, server, session);
+    } catch (RuntimeException e) {
+      UnservedClients.refuse(accepted, e);
+      session.close();
+      return;
+    }
     channel = packets;
     server.services().sessions().add(session, packets::close);
     try {

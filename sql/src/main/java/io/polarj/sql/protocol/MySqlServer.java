@@ -1,18 +1,15 @@
 package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.AttributeKey;
+import io.polarj.platform.net.Listeners;
 import io.polarj.sql.protocol.ConnectionThreads.End;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -65,10 +62,12 @@ public final class MySqlServer implements AutoCloseable {
   /** Opens a port and returns its number. If it is in use, the IOException names the port. */
   @SuppressWarnings("FutureReturnValueIgnored") // The bind error is the one to report.
   public int listen(Listener listener) throws IOException {
-    ServerChannel server = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+    ServerChannel server =
+        Listeners.tcp(epoll)
+            .open(
+                "port " + listener.port(), client -> serve(client, listener.readOnly(), () -> {}));
     server.config().setOption(ChannelOption.SO_BACKLOG, BACKLOG);
     server.config().setOption(ChannelOption.SO_REUSEADDR, true);
-    server.pipeline().addLast(new Acceptor(listener));
     try {
       acceptLoop.register(server).syncUninterruptibly();
       server.bind(new InetSocketAddress(listener.host(), listener.port())).syncUninterruptibly();
@@ -250,24 +249,5 @@ public final class MySqlServer implements AutoCloseable {
     }
     threads.close();
     acceptLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-  }
-
-  private final class Acceptor extends ChannelInboundHandlerAdapter {
-    private final Listener listener;
-
-    Acceptor(Listener listener) {
-      this.listener = listener;
-    }
-
-    @Override
-    public void channelRead(ChannelHandlerContext handlerContext, Object message) {
-      serve((Channel) message, listener.readOnly(), () -> {});
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext handlerContext, Throwable cause) {
-      // For example, the process is out of file descriptors. Log the error and keep listening.
-      LOG.error("could not accept a connection on port {}", listener.port(), cause);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.pfs.polarswitch.ring;
 
 import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.ConnectionFailures;
 import io.polarj.platform.net.Network;
 import io.polarj.platform.shm.DoorbellPoller;
 import io.polarj.polarctrl.client.PolarCtrlClient;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,6 @@ public final class SwitchDaemon implements AutoCloseable {
   private static final int MAX_PATH_BYTES = 107;
 
   /** The backoff after a failed accept, for example when out of file descriptors. */
-  private static final long ACCEPT_PAUSE_NANOS = 100_000_000L;
 
   /** State shared by all sessions. */
   record Common(
@@ -150,6 +149,7 @@ public final class SwitchDaemon implements AutoCloseable {
   }
 
   private void accept() {
+    ConnectionFailures failures = new ConnectionFailures("accept a PolarSwitch client at " + path);
     while (!closed) {
       try {
         SocketChannel accepted = socket.accept();
@@ -163,8 +163,7 @@ public final class SwitchDaemon implements AutoCloseable {
       } catch (ClosedChannelException e) {
         break;
       } catch (IOException | RuntimeException e) {
-        LOG.error("Could not accept a PolarSwitch client at {}; retrying", path, e);
-        LockSupport.parkNanos(ACCEPT_PAUSE_NANOS);
+        failures.reportAndPause(e);
       }
     }
   }

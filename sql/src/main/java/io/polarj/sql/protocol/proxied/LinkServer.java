@@ -7,6 +7,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.platform.net.ConnectionFailures;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.link.LinkCodec;
@@ -29,6 +30,9 @@ public final class LinkServer {
           .daemon(true)
           .stackSize(StatementLimits.STACK_BYTES)
           .factory();
+
+  private static final ConnectionFailures FAILURES =
+      new ConnectionFailures("serve a link from the proxy");
 
   private final IoHandlerFactory ioHandlers =
       Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -53,13 +57,21 @@ public final class LinkServer {
   public void serve(Channel accepted, List<ChannelHandler> security) {
     ChannelHandler[] decoders =
         Stream.concat(security.stream(), Stream.of(new LinkCodec())).toArray(ChannelHandler[]::new);
-    THREADS
-        .newThread(() ->
-            run(
-                new SocketLinkEnd(
-                    new BlockingChannel<>(
-                        accepted, ioHandlers, LinkFrame.class, LinkServer::release, decoders))))
-        .start();
+    THREADS.newThread(() -> run(accepted, decoders)).start();
+  }
+
+  private void run(Channel accepted, ChannelHandler[] decoders) {
+    BlockingChannel<LinkFrame> io;
+    try {
+      io =
+          new BlockingChannel<>(
+              accepted, ioHandlers, LinkFrame.class, LinkServer::release, decoders);
+    } catch (RuntimeException e) {
+      FAILURES.report(e);
+      accepted.unsafe().closeForcibly();
+      return;
+    }
+    run(new SocketLinkEnd(io));
   }
 
   /** Releases the buffer of a frame from the proxy. */

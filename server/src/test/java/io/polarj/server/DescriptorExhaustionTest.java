@@ -1,0 +1,120 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.Settings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Takes all free descriptors from a running cluster, and connects to every TCP port on which the
+ * kernel says that it listens. Needs the program {@code prlimit}.
+ */
+@NullMarked
+@Tag("exclusive")
+final class DescriptorExhaustionTest {
+  private static final Pattern REPORT =
+      Pattern.compile(
+          "cannot accept a connection on (.+) \\(failures since the last report: (\\d+)");
+
+  /** An interval of 10 s has 100 pauses, and a pause may follow a few failures. */
+  private static final long MAX_FAILURES = 300;
+
+  @TempDir Path data;
+
+  @AfterEach
+  void stop() {
+    Tool.run(new String[] {"down"}, "--data", data.toString());
+  }
+
+  @Test
+  void everyListenerPausesLogsOncePerIntervalAndRecovers() throws Exception {
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
+    int port = TestPorts.freeBase();
+    String[] up = {"up", "--detach", "--readers", "0", "--port", "" + port};
+    Tool.run(up, "--data", data.toString()).done();
+    String pid = Files.readString(data.resolve("polarj.pid")).strip();
+    Set<Integer> ports = listeningPorts(pid);
+    assertThat(ports).contains(port, port + 99).hasSizeGreaterThan(6);
+
+    Program.run("prlimit", "--pid", pid, "--nofile=8:");
+    List<Socket> clients = new ArrayList<>();
+    try {
+      for (int each : ports) {
+        clients.add(new Socket(InetAddress.getLoopbackAddress(), each));
+      }
+      LongWait.until(
+          "every listener has reported twice",
+          () -> reports().values().stream().filter(all -> all.size() > 1).count() >= ports.size());
+    } finally {
+      Program.run("prlimit", "--pid", pid, "--nofile=1024:");
+      for (Socket client : clients) {
+        client.close();
+      }
+    }
+
+    assertThat(reports().values())
+        .allSatisfy(counts -> assertThat(counts).allMatch(count -> count <= MAX_FAILURES))
+        .allSatisfy(counts -> assertThat(counts.get(1)).as("unlogged failures").isGreaterThan(1));
+    for (int each : List.of(port, port + 99)) {
+      try (SqlSession sql = SqlSession.open("jdbc:mariadb://127.0.0.1:" + each + "/?user=root")) {
+        sql.run("CREATE DATABASE d" + each);
+      }
+    }
+    Tool.run(new String[] {"ctl", "nodes"}, "--data", data.toString()).done();
+  }
+
+  /** The numbers of failures in each listener's reports. */
+  private Map<String, List<Long>> reports() throws IOException {
+    return REPORT
+        .matcher(Files.readString(data.resolve("log/up.out")))
+        .results()
+        .collect(
+            Collectors.groupingBy(
+                (MatchResult match) -> match.group(1),
+                Collectors.mapping(match -> Long.valueOf(match.group(2)), Collectors.toList())));
+  }
+
+  private static Set<Integer> listeningPorts(String pid) throws IOException {
+    Set<String> descriptors = new HashSet<>();
+    try (Stream<Path> links = Files.list(Path.of("/proc", pid, "fd"))) {
+      for (Path link : links.toList()) {
+        try {
+          descriptors.add(Files.readSymbolicLink(link).toString());
+        } catch (NoSuchFileException _) {
+          // The descriptor was closed meanwhile, so it is no listener.
+        }
+      }
+    }
+    Set<Integer> ports = new TreeSet<>();
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
+        String[] fields = line.strip().split("\\s+", -1);
+        if (fields[3].equals("0A") && descriptors.contains("socket:[" + fields[9] + "]")) {
+          ports.add(Integer.parseInt(fields[1].substring(fields[1].indexOf(':') + 1), 16));
+        }
+      }
+    }
+    return ports;
+  }
+}
