@@ -87,8 +87,8 @@ class ArchitectureTest {
   private static final String ENGINE_LAYERS =
       """
       schema error api background page redo buffer mtr space recovery replay storage logservice
-      kernel codec temporary btree lsm changebuffer lock trx reclaim dictionary binlog history
-      column table partition statistics alter check instance
+      kernel codec temporary btree clock lsm changebuffer lock trx reclaim dictionary binlog
+      history column table partition statistics alter check instance
       """;
 
   private static final String SQL_LAYERS =
@@ -420,6 +420,74 @@ class ArchitectureTest {
             "java\\.lang\\.foreign\\.(Linker(\\$.*)?|SymbolLookup|FunctionDescriptor)"
                 + "|sun\\.misc\\.Unsafe|jdk\\.internal\\..*")
         .check(CLASSES);
+  }
+
+  /** The wall clock steps, so each reader needs a reason why that cannot shorten anything (T6). */
+  @Test
+  void onlyListedClassesReadTheWallClock() {
+    String readers =
+        String.join(
+            "|",
+            // The clocks themselves. Retentions and times from users go through the second.
+            "Clock|SystemClock|DatabaseClock",
+            // Times that are only shown, stored for display, or returned by SQL functions.
+            "RowLockHolder|Wait|WaitForGraph|EventRecord|TransactionCopy|StatisticsStore",
+            "PolarFilePath|Operations|RemoteVolume|VolumeMetadata|VolumeAccess|RedoShipper",
+            "Operator|DivergentReplicas|MovePlanner|Mover|ReplicaRebuild|Recovery",
+            "BinlogConnection|FollowerProgress|Actions|Recorder|SessionRoutes|NodeSnapshot|SqlFront",
+            "AuditLog|LockViews|SessionViews|StrandedWriter|FlashbackStatement|InnodbStatus",
+            "LockStatements|MiscellaneousFunctions|TemporalFunctions|MeasuredStatements|ClientInfo",
+            "CurrentStatement|SessionDdl|SessionServices|NodeStatistics|ReportedStatus",
+            // Identifiers that need only differ from those of an earlier run.
+            "ControlPlane|DatabaseNode|ProxyRole|LogMemberRole|PolarSwitchRole",
+            // Dates that other systems define: certificates, and HTTP's Retry-After.
+            "ClusterTrust|Certificates|CertsCommand|GeneratedCertificate|NodeReport|S3Failure",
+            // Schedules and hourly limits, which follow the clock and remove no data.
+            "EventScheduler|EventRun|BackupScheduler|StatisticsRefresher|AccountUsage|StatementQuota",
+            // The expiry of passwords, which follows the calendar as in MySQL.
+            "AccountChanges|Handshake",
+            // A hint that something else confirms, or that only limits a wait.
+            "RepositoryLock|SnapshotBackup|BackupCommand|ReplicaWindow|WebConsole");
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(everythingIn("bench"), everythingIn("tools"), everythingIn("sim"))
+        .and()
+        .haveNameNotMatching(named(readers))
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the wall clock",
+                access ->
+                    (access.getTargetOwner().getName() + "." + access.getName())
+                        .matches(
+                            "java\\.lang\\.System\\.currentTimeMillis|java\\.time\\..*\\.(now|system.*(UTC|Zone))"
+                                + "|java\\.time\\.(Clock|InstantSource)\\.system|java\\.util\\.Calendar\\.getInstance"
+                                + "|java\\.(nio\\.file\\.Files\\.getLastModifiedTime|io\\.File\\.lastModified)"
+                                + "|io\\.polarj\\.platform\\.clock\\.(System)?Clock\\.wall.*")))
+        .because("ages come from DatabaseClock or ClockHistory, and deadlines from nanoTime")
+        .check(CLASSES);
+  }
+
+  @Test
+  void everyListenerPausesAfterAFailedAccept() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(named("Listeners|HttpListeners"))
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.netty\\..*\\.\\w+Server\\w*Channel")
+        .orShould()
+        .callMethodWhere(calls("com\\.sun\\.net\\.httpserver\\.Https?Server", "create"))
+        .check(CLASSES);
+    assertThat(
+            CLASSES.stream()
+                .filter(type ->
+                    type.getMethodCallsFromSelf().stream()
+                        .anyMatch(calls("java\\..*Server\\w*Socket\\w*", "accept"))))
+        .isNotEmpty()
+        .allMatch(type ->
+            type.getMethodCallsFromSelf().stream()
+                .anyMatch(calls(".*\\.ConnectionFailures", "reportAndPause")));
   }
 
   @Test

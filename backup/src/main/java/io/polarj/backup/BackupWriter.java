@@ -31,6 +31,7 @@ import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.storage.RedoTail;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.ClockPeriod;
 import io.polarj.platform.disk.ByteSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -129,11 +130,12 @@ public final class BackupWriter {
       FormatLevel level = references.formatLevel();
       String contentsBlock = blocks.store(contents.encode(repository, level));
       Manifest.Cold coldObjects = storeCold(references, blocks, lock);
-      // The primary may run on a host whose clock is ahead of this one's.
-      long takenMillis = Math.max(millis, end.commitMillis());
+      Optional<ClockPeriod> clock =
+          references.clockHistory().periods().reversed().stream().findFirst();
+      long takenMillis = Math.max(millis, primaryMillis(end, clock));
       Manifest manifest =
           new Manifest(
-              Manifest.idAt(takenMillis),
+              Manifest.nextId(repository, takenMillis),
               takenMillis,
               Manifest.Start.of(checkpoint),
               end.endLsn(),
@@ -142,7 +144,8 @@ public final class BackupWriter {
               blocks.storedBytes(),
               settings,
               contentsBlock,
-              coldObjects);
+              coldObjects,
+              clock.map(ClockPeriod::lastMicros).orElse(null));
       lock.renew();
       Catalog catalog = new Catalog(repository);
       catalog.update(); // A manifest without a catalog would show an incomplete target.
@@ -154,6 +157,20 @@ public final class BackupWriter {
       }
       return manifest;
     }
+  }
+
+  /**
+   * The latest time that the snapshot has seen, because the primary's clock may be ahead of this
+   * host's. The last commit does not count if the clock has stepped back since.
+   */
+  private static long primaryMillis(LogSummary end, Optional<ClockPeriod> clock) {
+    if (clock.isEmpty()) {
+      return end.commitMillis();
+    }
+    long micros = clock.get().lastWallMicros();
+    return end.commitMillis() * 1000 - micros > Manifest.MAX_READING_AGE_MICROS
+        ? micros / 1000
+        : Math.max(micros / 1000, end.commitMillis());
   }
 
   /** Scans the redo only if the pages forbid encryption, because it may hold a recent upgrade. */

@@ -116,7 +116,7 @@ final class ChangedExtents {
       throws IOException, UnknownException {
     ArchivedRedo archive =
         new ArchivedRedo(
-            new Inventory(repository), TimelineHead.of(backup).advance(toLsn, 0), backup.endLsn());
+            new Inventory(repository), TimelineHead.of(backup).advance(toLsn), backup.endLsn());
     long archivedLsn = archive.missing().map(Segment::startLsn).orElse(toLsn);
     if (archivedLsn < toLsn) {
       addRetainedLog(log, archivedLsn, toLsn);

@@ -15,6 +15,7 @@ import io.polarj.backup.repository.RepositoryLock;
 import io.polarj.backup.repository.Step;
 import io.polarj.backup.repository.Workers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,11 +27,33 @@ import java.util.stream.Stream;
  * The backups that a prune keeps.
  *
  * @param count the minimum number of newest backups, at least 1
- * @param sinceMillis every point from this time on stays restorable
+ * @param expiry every later point stays restorable
  */
-public record Retention(int count, long sinceMillis) {
+public record Retention(int count, Expiry expiry) {
+  /** Finds the end of the points that need not stay restorable. */
+  public interface Expiry {
+    /** The backups with keys up to the result were created by then. */
+    String lastKey(Inventory inventory);
+  }
+
   /** The IDs of the removed backups, and the number of other removed objects. */
   public record Pruned(List<String> backups, int objects) {}
+
+  /** Trusts the clocks, and keeps every point from that time on. */
+  public Retention(int count, long sinceMillis) {
+    this(count, _ -> Manifest.PREFIX + Manifest.idAt(sinceMillis));
+  }
+
+  /** Keeps only the newest backups, and what the histories need. */
+  public static Retention ofCount(int count) {
+    return new Retention(count, _ -> Manifest.PREFIX + Character.MAX_VALUE);
+  }
+
+  /** Keeps every point that is not known to have the age. No step of a clock shortens it. */
+  public static Retention ofAge(int count, Duration age) {
+    return new Retention(
+        count, inventory -> BackupAges.newestWithAge(inventory, age).map(Manifest::key).orElse(""));
+  }
 
   private record Unused(BlockSet blocks, List<Segment> segments, Set<String> timelineKeys) {
     int count() {
@@ -159,7 +182,7 @@ public record Retention(int count, long sinceMillis) {
    * restored cluster depends on an older backup until it has one of its own.
    */
   private Set<String> kept(Inventory inventory, List<String> manifests) throws IOException {
-    String cutoff = Manifest.PREFIX + Manifest.idAt(sinceMillis);
+    String cutoff = expiry.lastKey(inventory);
     long older = manifests.stream().filter(key -> key.compareTo(cutoff) <= 0).count();
     int first = (int) Math.max(0, Math.min(manifests.size() - count, older - 1));
     Set<String> kept = new HashSet<>(manifests.subList(first, manifests.size()));
@@ -167,10 +190,13 @@ public record Retention(int count, long sinceMillis) {
     Set<String> unreadable = new HashSet<>(manifests);
     inventory.backups().forEach(backup -> unreadable.remove(backup.key()));
     for (TimelineHead history : inventory.leaves()) {
-      if (history.endMillis() >= firstMillis) {
+      List<Manifest> backups = inventory.backupsOf(history);
+      if (history.endMillis() >= firstMillis
+          || backups.stream()
+              .anyMatch(backup -> backup.key().compareTo(manifests.get(first)) >= 0)) {
         Optional<String> base =
-            inventory.backupsOf(history).reversed().stream()
-                .filter(backup -> backup.millis() <= sinceMillis)
+            backups.reversed().stream()
+                .filter(backup -> backup.key().compareTo(cutoff) <= 0)
                 .findFirst()
                 .map(Manifest::key);
         base.ifPresent(kept::add);

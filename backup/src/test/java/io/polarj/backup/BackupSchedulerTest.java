@@ -211,7 +211,8 @@ class BackupSchedulerTest {
     assertThat(runAfter(0)).containsExactly(CREATE);
     assertThat(scheduler.details().get("backup_error")).contains("clocks");
     cluster.clock = clock::wallMillis;
-    assertThat(runAfter(MINUTE)).contains(CREATE).doesNotContain(PRUNE);
+    assertThat(runAfter(MINUTE)).containsOnlyOnce(CREATE, PRUNE);
+    assertThat(scheduler.details()).doesNotContainKey("backup_error");
   }
 
   @Test

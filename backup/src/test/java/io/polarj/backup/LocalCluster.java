@@ -163,7 +163,12 @@ final class LocalCluster implements AutoCloseable {
     archiver =
         archive
             .map(target ->
-                new RedoArchive(engine.redo(), known, mounts.repository(target), AMPLE_BYTES))
+                new RedoArchive(
+                    engine.redo(),
+                    engine::clockHistory,
+                    known,
+                    mounts.repository(target),
+                    AMPLE_BYTES))
             .orElse(null);
     engine.bounds().releaseStartupRedoHold();
     engine.diagnostics().awaitRollbackOfLosers();

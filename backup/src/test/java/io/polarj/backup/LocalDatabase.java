@@ -22,6 +22,7 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
@@ -33,6 +34,9 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
+import io.polarj.platform.clock.SystemClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +49,7 @@ import java.util.Random;
 /** An engine on a local directory, with one table of numbered rows. */
 final class LocalDatabase implements AutoCloseable {
   private final FileSystem files;
+  private final Clock clock;
   private PrimaryEngine engine;
   private Optional<ColdMember> cold = Optional.empty();
 
@@ -52,8 +57,14 @@ final class LocalDatabase implements AutoCloseable {
   EngineConfig config = EngineConfig.small();
 
   LocalDatabase(Path directory) throws IOException {
+    this(directory, FormatLevel.NEWEST, SystemClock.INSTANCE);
+  }
+
+  /** The clock applies from the first restart on. */
+  LocalDatabase(Path directory, FormatLevel level, Clock clock) throws IOException {
+    this.clock = clock;
     files = new LocalFileSystem(Files.createDirectories(directory), false);
-    engine = StoredDatabase.create(files, EngineConfig.small());
+    engine = StoredDatabase.create(files, EngineConfig.small(), level);
     engine.createSchema("s");
     engine.createTable(
         new TableDef(
@@ -77,6 +88,7 @@ final class LocalDatabase implements AutoCloseable {
 
   LocalDatabase(FileSystem files) {
     this.files = files;
+    clock = SystemClock.INSTANCE;
     engine = StoredDatabase.open(files, EngineConfig.small());
     engine.diagnostics().awaitRollbackOfLosers();
     assertThat(engine.diagnostics().check()).isEmpty();
@@ -134,7 +146,7 @@ final class LocalDatabase implements AutoCloseable {
               cold,
               new BackupWriter.Options(0, true, init, false, false),
               _ -> {})
-          .write(System.currentTimeMillis(), Map.of());
+          .write(clock.wallMillis(), Map.of());
     } finally {
       reopen();
     }
@@ -160,13 +172,15 @@ final class LocalDatabase implements AutoCloseable {
 
   /** As on a primary, all redo is held until the archive has started. */
   private void reopen() {
-    engine = StoredDatabase.openHeld(files, config);
+    engine =
+        StoredDatabase.openHeld(DatabaseStorage.onVolume(files), config, WarmStart.cold(), clock);
     engine.bounds().flushBound(FlushBound.NONE);
   }
 
   RedoArchive archive(Repository repository, long maxHeldBytes) {
     RedoArchive archive =
-        new RedoArchive(engine.redo(), KnownStores.on(files), repository, maxHeldBytes);
+        new RedoArchive(
+            engine.redo(), engine::clockHistory, KnownStores.on(files), repository, maxHeldBytes);
     engine.bounds().releaseStartupRedoHold();
     return archive;
   }

@@ -38,7 +38,10 @@ public final class ClusterRecord {
     ARCHIVE
   }
 
-  /** {@code identity} is the target's {@link StoreIdentity}, which its copies share. */
+  /**
+   * {@code identity} is the target's {@link StoreIdentity}, which its copies share. The time of a
+   * backup is that in its ID.
+   */
   public record Entry(
       Kind kind, String location, String identity, long timeline, long lsn, long millis) {
     static Entry of(Kind kind, String location, String identity, TimelineHead end) {
@@ -49,7 +52,8 @@ public final class ClusterRecord {
     /** Also true if later backups have allowed a prune to remove the recorded point. */
     boolean isIn(Inventory target) {
       return switch (kind) {
-        case BACKUP -> target.backups().stream().anyMatch(backup -> backup.millis() >= millis);
+        case BACKUP ->
+            target.backups().stream().anyMatch(backup -> Manifest.millisOf(backup.id()) >= millis);
         case ARCHIVE ->
             target.backups().stream().allMatch(backup -> backup.endLsn() > lsn)
                 || target.heads().stream()
@@ -77,7 +81,12 @@ public final class ClusterRecord {
 
   public void putBackup(Repository target, Manifest backup) throws IOException {
     String identity = new StoreIdentity(target.store()).read().orElse("");
-    put(Entry.of(Kind.BACKUP, target.location(), identity, TimelineHead.of(backup)));
+    put(
+        Entry.of(
+            Kind.BACKUP,
+            target.location(),
+            identity,
+            TimelineHead.of(backup).at(Manifest.millisOf(backup.id()), null)));
   }
 
   /** Replaces the entry of the same kind and location. */

@@ -60,13 +60,9 @@ public final class Inventory {
     // Listed after the heads, because a running archiver writes them in the opposite order.
     segments = listSegments ? Segment.list(repository) : Segment.ranges(repository);
     Stream.concat(archives.stream(), backups.stream().map(TimelineHead::of))
-        .forEach(head ->
-            heads.merge(
-                head.id(),
-                head,
-                (first, later) -> first.advance(later.endLsn(), later.endMillis())));
+        .forEach(head -> heads.merge(head.id(), head, TimelineHead::merge));
     for (Segment segment : segments) {
-      heads.computeIfPresent(segment.timeline(), (_, head) -> head.advance(segment.endLsn(), 0));
+      heads.computeIfPresent(segment.timeline(), (_, head) -> head.advance(segment.endLsn()));
     }
     unreadableHeads.addAll(timelineKeys);
     archives.forEach(head -> unreadableHeads.remove(head.key()));
@@ -145,7 +141,7 @@ public final class Inventory {
     return repository;
   }
 
-  /** The readable backups, oldest first. */
+  /** The readable backups, in the order of their creation. */
   public List<Manifest> backups() {
     return backups;
   }
@@ -222,7 +218,9 @@ public final class Inventory {
   /** The heads that no later timeline continues. The most recently active one comes last. */
   public List<TimelineHead> leaves() {
     List<TimelineHead> leaves = new ArrayList<>();
-    for (TimelineHead head : heads()) {
+    // By LSN, because the clock of a successor may be behind.
+    for (TimelineHead head :
+        heads().stream().sorted(Comparator.comparingLong(TimelineHead::endLsn)).toList()) {
       leaves.removeIf(head::includes);
       leaves.add(head);
     }

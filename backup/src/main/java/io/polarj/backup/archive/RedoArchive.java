@@ -13,11 +13,14 @@ import io.polarj.engine.redo.Timelines;
 import io.polarj.engine.replay.DurableRedo;
 import io.polarj.engine.storage.RedoFeed;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.ClockHistory;
+import io.polarj.platform.clock.ClockPeriod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,15 +39,26 @@ public final class RedoArchive {
   private final KnownStores known;
   private final Repository repository;
   private final SegmentMerger merger;
-  private final long startMillis = System.currentTimeMillis();
+  private final Supplier<ClockHistory> clock;
+  private final long startMillis;
   private TimelineHead head;
   private String identity = "";
   private volatile long archivedLsn;
   private volatile long gapEndLsn;
   private boolean detached;
 
-  /** Holds unarchived redo, up to {@code maxHeldBytes} before the checkpoint. */
-  public RedoArchive(RedoFeed redo, KnownStores known, Repository repository, long maxHeldBytes) {
+  /**
+   * Holds unarchived redo, up to {@code maxHeldBytes} before the checkpoint. {@code clock} returns
+   * the primary's history up to the time of the call.
+   */
+  public RedoArchive(
+      RedoFeed redo,
+      Supplier<ClockHistory> clock,
+      KnownStores known,
+      Repository repository,
+      long maxHeldBytes) {
+    this.clock = clock;
+    startMillis = clock.get().periods().getLast().lastWallMicros() / 1000;
     this.redo = redo;
     this.known = known;
     this.repository = repository;
@@ -77,17 +91,19 @@ public final class RedoArchive {
 
   /** Archives every commit that was acknowledged before the call. */
   public void catchUp() throws IOException {
-    long millis = System.currentTimeMillis();
+    List<ClockPeriod> periods = clock.get().periods();
     long durableLsn = redo.durableLsn();
     if (head == null || !readable(archivedLsn) || !targetHasHead()) {
       locate();
     }
     long end = writeSegment(archivedLsn, durableLsn);
     while (end > archivedLsn && end < durableLsn) {
-      advanceHead(end, 0);
+      store(head.advance(end), end);
       end = writeSegment(archivedLsn, durableLsn);
     }
-    advanceHead(end, millis);
+    long millis = periods.getLast().lastWallMicros() / 1000;
+    boolean recordsClock = redo.formatLevel().atLeast(FormatLevel.V0_6);
+    store(head.advance(end).at(millis, recordsClock ? periods : null), end);
     if (gapEndLsn != 0 && newestBackupLsn() >= gapEndLsn) {
       gapEndLsn = 0;
     }
@@ -169,9 +185,8 @@ public final class RedoArchive {
   }
 
   /** Releases redo only after the head is stored, because a successor resumes from the head. */
-  private void advanceHead(long lsn, long millis) throws IOException {
-    TimelineHead next = head.advance(lsn, millis);
-    repository.writeJson(next.key(), next);
+  private void store(TimelineHead next, long lsn) throws IOException {
+    next.write(repository);
     head = next;
     archivedLsn = lsn;
   }
@@ -190,7 +205,7 @@ public final class RedoArchive {
     for (long start : starts.tailSet(Math.max(1, archiveEnd))) {
       if (readable(start)) {
         TimelineHead first = headAt(start, inventory);
-        repository.writeJson(first.key(), first);
+        first.write(repository);
         audit(first);
         head = first;
         archivedLsn = start;
@@ -203,7 +218,7 @@ public final class RedoArchive {
   /** Continues the stored head if possible, so that all of its range stays subject to checks. */
   private TimelineHead headAt(long lsn, Inventory inventory) {
     TimelineHead fresh =
-        new TimelineHead(redo.timelines(), RedoFormat.VERSION, lsn, lsn, startMillis, 0);
+        new TimelineHead(redo.timelines(), RedoFormat.VERSION, lsn, lsn, startMillis, 0, null);
     return inventory.archives().stream()
         .filter(stored -> stored.id() == fresh.id() && stored.endLsn() == lsn)
         .findFirst()

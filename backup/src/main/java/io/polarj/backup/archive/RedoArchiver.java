@@ -4,6 +4,7 @@ import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Repository;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.storage.RedoFeed;
+import io.polarj.platform.clock.ClockHistory;
 import io.polarj.platform.loop.PeriodicTask;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,12 +71,13 @@ public final class RedoArchiver {
    */
   public static RedoArchiver start(
       RedoFeed redo,
+      Supplier<ClockHistory> clock,
       KnownStores known,
       ClusterRecord clusterRecord,
       ObjectStore store,
       long maxHeldBytes,
       Duration interval) {
-    RedoArchive archive = new RedoArchive(redo, known, new Repository(store), maxHeldBytes);
+    RedoArchive archive = new RedoArchive(redo, clock, known, new Repository(store), maxHeldBytes);
     return new RedoArchiver(redo, store, archive, clusterRecord, interval);
   }
 

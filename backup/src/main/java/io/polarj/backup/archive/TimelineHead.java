@@ -1,8 +1,10 @@
 package io.polarj.backup.archive;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
 import io.polarj.engine.redo.Timelines;
+import io.polarj.platform.clock.ClockPeriod;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,7 +15,9 @@ import java.util.List;
  *
  * @param startLsn where the archiver of this timeline began
  * @param startMillis the earliest time at which the timeline is known to have existed
- * @param endMillis every commit acknowledged before this time lies below {@code endLsn}
+ * @param endMillis every commit acknowledged before this time lies below {@code endLsn}. It is the
+ *     latest reading of the clock, which need not be the highest.
+ * @param clock the history of the primaries' clocks up to that reading; null below format level 0.6
  */
 public record TimelineHead(
     Timelines timelines,
@@ -21,7 +25,8 @@ public record TimelineHead(
     long startLsn,
     long endLsn,
     long startMillis,
-    long endMillis) {
+    long endMillis,
+    @JsonInclude(JsonInclude.Include.NON_NULL) List<ClockPeriod> clock) {
   public static final String PREFIX = "timelines/";
 
   public static TimelineHead of(Manifest backup) {
@@ -31,7 +36,8 @@ public record TimelineHead(
         backup.endLsn(),
         backup.endLsn(),
         backup.millis(),
-        backup.millis());
+        backup.millis(),
+        null);
   }
 
   static List<String> keys(Repository repository) throws IOException {
@@ -65,13 +71,38 @@ public record TimelineHead(
     return other.endLsn <= endLsn && other.belongsTo(timelines);
   }
 
-  public TimelineHead advance(long lsn, long millis) {
+  /** Whether this timeline's primary may have been running when its clock showed the time. */
+  public boolean ranAt(long millis) {
+    return (startMillis <= millis && millis <= endMillis)
+        || (clock != null
+            && clock.stream()
+                .filter(period -> period.lsn() >= timelines.current().forkLsn())
+                .anyMatch(period ->
+                    period.firstWallMicros() / 1000 <= millis
+                        && millis <= period.lastWallMicros() / 1000));
+  }
+
+  public TimelineHead advance(long lsn) {
     return new TimelineHead(
-        timelines,
-        redoFormat,
-        startLsn,
-        Math.max(endLsn, lsn),
-        startMillis,
-        Math.max(endMillis, millis));
+        timelines, redoFormat, startLsn, Math.max(endLsn, lsn), startMillis, endMillis, clock);
+  }
+
+  TimelineHead at(long millis, List<ClockPeriod> history) {
+    return new TimelineHead(timelines, redoFormat, startLsn, endLsn, startMillis, millis, history);
+  }
+
+  /** Takes the end from a backup of this timeline, if that is further. */
+  TimelineHead merge(TimelineHead backup) {
+    boolean further =
+        backup.endLsn > endLsn || (backup.endLsn == endLsn && backup.endMillis > endMillis);
+    return further ? advance(backup.endLsn).at(backup.endMillis, clock) : this;
+  }
+
+  void write(Repository repository) throws IOException {
+    if (clock == null) {
+      repository.writeJson(key(), this);
+    } else {
+      repository.writeJsonWithClock(key(), this);
+    }
   }
 }

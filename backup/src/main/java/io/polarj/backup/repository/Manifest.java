@@ -21,12 +21,15 @@ import java.util.stream.Collectors;
 /**
  * Describes one backup. It is written last, so a backup without a manifest does not exist.
  *
+ * @param id IDs sort in the order of creation, and show the time unless the clock was ever later
  * @param millis a time just after the snapshot; the backup has no later commit
  * @param endLsn the end of the snapshot's redo, and the earliest point that can be restored
  * @param storedBytes the bytes that this backup added to the target
  * @param settings the source's sizes, for the restored cluster
  * @param contents the block with the {@link Contents}
  * @param cold null without a cold store, and below format level 0.4
+ * @param databaseMicros the snapshot's last stored reading of the database time (see {@code
+ *     ClockHistory}); null below format level 0.6
  */
 public record Manifest(
     String id,
@@ -38,7 +41,11 @@ public record Manifest(
     long storedBytes,
     Map<String, String> settings,
     String contents,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Cold cold) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Cold cold,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long databaseMicros) {
+  /** The state in a backup lasted at most this long beyond its {@code databaseMicros}. */
+  public static final long MAX_READING_AGE_MICROS = 62_000_000;
+
   public static final String PREFIX = "backups/";
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -84,7 +91,19 @@ public record Manifest(
     return coldObject.substring(coldObject.lastIndexOf('/') + 1);
   }
 
-  /** IDs sort by time. */
+  /** The time that an ID shows. */
+  public static long millisOf(String id) {
+    return ID.parse(id, Instant::from).toEpochMilli();
+  }
+
+  /** The ID of a new backup, which sorts after all others. The caller holds the target's lock. */
+  public static String nextId(Repository repository, long millis) throws IOException {
+    List<String> keys = keys(repository);
+    return keys.isEmpty()
+        ? idAt(millis)
+        : idAt(Math.max(millis, millisOf(keys.getLast().substring(PREFIX.length())) + 1));
+  }
+
   public static String idAt(long millis) {
     return ID.format(Instant.ofEpochMilli(millis));
   }

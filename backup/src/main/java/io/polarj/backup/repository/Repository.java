@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The compressed and checksummed objects of one database in a backup target. An object is a
@@ -32,6 +33,9 @@ public final class Repository {
    * would prune its blocks, and refuse this format.
    */
   private static final byte[] MANIFEST_MAGIC = {'P', 'J', 'B', 2};
+
+  /** A manifest or a timeline's head with readings of the database's clock, from level 0.6. */
+  private static final byte[] CLOCK_MAGIC = {'P', 'J', 'B', 4};
 
   /**
    * Follows the JSON of a manifest whose target had a catalog. Releases up to 0.4 refuse an unknown
@@ -147,9 +151,10 @@ public final class Repository {
 
   /** The target must already have a catalog. */
   public void write(Manifest backup, FormatLevel level) throws IOException {
+    byte[] magic = level.atLeast(FormatLevel.V0_4) ? MANIFEST_MAGIC : MAGIC;
     write(
         backup.key(),
-        level.atLeast(FormatLevel.V0_4) ? MANIFEST_MAGIC : MAGIC,
+        backup.databaseMicros() == null ? magic : CLOCK_MAGIC,
         (JSON.writeValueAsString(backup) + CATALOG_MARK).getBytes(UTF_8));
   }
 
@@ -201,7 +206,8 @@ public final class Repository {
             .orElseThrow(
                 () -> new DamagedObjectException(this, key, "is damaged: its checksum is wrong"));
     byte[] magic = Envelope.magic(object);
-    if (!Arrays.equals(magic, MAGIC) && !Arrays.equals(magic, MANIFEST_MAGIC)) {
+    if (Stream.of(MAGIC, MANIFEST_MAGIC, CLOCK_MAGIC)
+        .noneMatch(known -> Arrays.equals(magic, known))) {
       throw new IOException(
           "%s/%s has backup format %d; use a newer version of PolarJ"
               .formatted(location(), key, magic[3]));
@@ -215,6 +221,11 @@ public final class Repository {
 
   public void writeJson(String key, Object value) throws IOException {
     write(key, toJson(value));
+  }
+
+  /** Writes an object with readings of the database's clock, which release 0.5 refuses. */
+  public void writeJsonWithClock(String key, Object value) throws IOException {
+    write(key, CLOCK_MAGIC, toJson(value));
   }
 
   public <T> T readJson(String key, Class<T> type) throws IOException {

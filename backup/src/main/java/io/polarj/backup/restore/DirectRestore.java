@@ -14,6 +14,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -58,7 +59,7 @@ record DirectRestore(
             "backup %s in %s was pruned or damaged after `polarj restore`"
                 .formatted(backup.id(), target));
       }
-      RestorePlan plan = new RestorePlan(inventory, head, backup, new RestorePoint.Lsn(stopLsn));
+      RestorePlan plan = new RestorePlan(inventory, head, backup, stopLsn, List.of());
       new Restore(plan, storage, output).run();
     }
     Restore.forgetProgress(storage.volume());

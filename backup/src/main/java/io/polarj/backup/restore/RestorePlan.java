@@ -2,12 +2,9 @@ package io.polarj.backup.restore;
 
 import io.polarj.backup.archive.ArchivedRedo;
 import io.polarj.backup.archive.Inventory;
-import io.polarj.backup.archive.LogicalRecord;
 import io.polarj.backup.archive.TimelineHead;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
-import io.polarj.backup.repository.Step;
-import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.replay.LogSummary;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,24 +20,21 @@ public final class RestorePlan {
   private final TimelineHead head;
   private final Manifest backup;
   private final long stopLsn;
+  private final List<String> notes;
 
-  RestorePlan(Inventory inventory, TimelineHead head, Manifest backup, RestorePoint point)
-      throws IOException {
+  RestorePlan(
+      Inventory inventory, TimelineHead head, Manifest backup, long stopLsn, List<String> notes) {
     this.inventory = inventory;
     this.head = head;
     this.backup = backup;
-    stopLsn =
-        switch (point) {
-          case RestorePoint.Latest() -> head.endLsn();
-          case RestorePoint.Lsn(long lsn) -> lsn;
-          case RestorePoint.Time(long millis) -> lsnAt(millis);
-        };
+    this.stopLsn = stopLsn;
+    this.notes = notes;
   }
 
   /** Restores one backup without the archive. Damage to other objects does not matter. */
   public static RestorePlan of(Inventory inventory, String backupId) throws IOException {
     Manifest backup = manifest(inventory, backupId);
-    return new RestorePlan(inventory, TimelineHead.of(backup), backup, new RestorePoint.Latest());
+    return new RestorePlan(inventory, TimelineHead.of(backup), backup, backup.endLsn(), List.of());
   }
 
   /** Restores a point, by default from the newest backup before it. */
@@ -61,11 +55,6 @@ public final class RestorePlan {
     }
     TimelineHead head =
         timeline.isPresent() ? named(inventory, timeline.get()) : history(inventory, point);
-    if (!reaches(head, point)) {
-      throw new IOException(
-          "--until lies after the end of the backups and the redo archive (%s, LSN %d); omit it to restore the latest state"
-              .formatted(Instant.ofEpochMilli(head.endMillis()), head.endLsn()));
-    }
     List<Manifest> candidates = new ArrayList<>(inventory.backupsOf(head));
     if (backupId.isPresent()) {
       candidates.retainAll(List.of(manifest(inventory, backupId.get())));
@@ -76,13 +65,37 @@ public final class RestorePlan {
               + head.name()
               + "; see `polarj backup list`, and choose with --backup or --timeline");
     }
-    for (Manifest backup : candidates.reversed()) {
-      if (precedes(backup, point)) {
-        return new RestorePlan(inventory, head, backup, point);
+    return switch (point) {
+      case RestorePoint.Latest() -> until(inventory, head, candidates, head.endLsn());
+      case RestorePoint.Lsn(long lsn) -> until(inventory, head, candidates, lsn);
+      case RestorePoint.Time(long millis) -> {
+        TimeSearch.Found found = new TimeSearch(inventory, head, candidates, millis).run();
+        yield new RestorePlan(inventory, head, found.backup(), found.lsn(), found.notes());
       }
+    };
+  }
+
+  private static RestorePlan until(
+      Inventory inventory, TimelineHead head, List<Manifest> backups, long lsn) throws IOException {
+    if (lsn > head.endLsn()) {
+      throw afterEnd(head.endMillis(), head.endLsn());
     }
-    Manifest oldest = candidates.getFirst();
-    throw new IOException(
+    Manifest backup =
+        backups.reversed().stream()
+            .filter(each -> each.endLsn() <= lsn)
+            .findFirst()
+            .orElseThrow(() -> beforeStart(backups.getFirst()));
+    return new RestorePlan(inventory, head, backup, lsn, List.of());
+  }
+
+  static IOException afterEnd(long millis, long lsn) {
+    return new IOException(
+        "--until lies after the end of the backups and the redo archive (%s, LSN %d); omit it to restore the latest state"
+            .formatted(Instant.ofEpochMilli(millis), lsn));
+  }
+
+  static IOException beforeStart(Manifest oldest) {
+    return new IOException(
         "--until lies before backup %s; the earliest restorable point is %s, LSN %d"
             .formatted(oldest.id(), Instant.ofEpochMilli(oldest.millis()), oldest.endLsn()));
   }
@@ -104,39 +117,48 @@ public final class RestorePlan {
 
   private static TimelineHead history(Inventory inventory, RestorePoint point) throws IOException {
     TimelineHead latest = inventory.leaves().getLast();
-    List<TimelineHead> reaching =
-        inventory.heads().stream().filter(head -> reaches(head, point)).toList();
     return switch (point) {
       case RestorePoint.Latest() -> latest;
       case RestorePoint.Lsn(long lsn) -> {
         List<TimelineHead> known =
-            reaching.stream().filter(head -> head.timelines().idAt(lsn) != 0).toList();
+            inventory.heads().stream()
+                .filter(head -> lsn <= head.endLsn() && head.timelines().idAt(lsn) != 0)
+                .toList();
         if (known.stream().map(head -> head.timelines().idAt(lsn)).distinct().count() > 1) {
           throw ambiguous(known);
         }
         yield known.isEmpty() ? latest : known.getFirst();
       }
-      case RestorePoint.Time(long millis) -> activeAt(inventory.heads(), reaching, millis);
+      case RestorePoint.Time(long millis) -> leafOf(inventory, activeAt(inventory.heads(), millis));
     };
   }
 
+  /** The clock may show a time again later, so the search needs the whole history. */
+  private static TimelineHead leafOf(Inventory inventory, TimelineHead head) {
+    return inventory.leaves().reversed().stream()
+        .filter(leaf -> leaf.includes(head))
+        .findFirst()
+        .orElse(head);
+  }
+
   /** The timeline that was running at that time, or else the successor of the last one before. */
-  private static TimelineHead activeAt(
-      List<TimelineHead> heads, List<TimelineHead> reaching, long millis) throws IOException {
-    List<TimelineHead> running =
-        reaching.stream().filter(head -> head.startMillis() <= millis).toList();
+  private static TimelineHead activeAt(List<TimelineHead> heads, long millis) throws IOException {
+    List<TimelineHead> running = heads.stream().filter(head -> head.ranAt(millis)).toList();
     if (!running.isEmpty()) {
-      if (!running.stream().allMatch(running.getLast()::includes)) {
-        throw ambiguous(running);
-      }
-      return running.getLast();
+      return running.reversed().stream()
+          .filter(head -> running.stream().allMatch(head::includes))
+          .findFirst()
+          .orElseThrow(() -> ambiguous(running));
     }
     TimelineHead before =
         heads.stream()
             .filter(head -> head.startMillis() <= millis)
             .max(Comparator.comparingLong(TimelineHead::endMillis))
             .orElse(heads.getFirst());
-    return reaching.stream().filter(head -> head.includes(before)).findFirst().orElse(before);
+    return heads.stream()
+        .filter(head -> millis <= head.endMillis() && head.includes(before))
+        .findFirst()
+        .orElse(before);
   }
 
   private static IOException ambiguous(List<TimelineHead> heads) {
@@ -145,43 +167,9 @@ public final class RestorePlan {
             + heads.stream().map(TimelineHead::name).collect(Collectors.joining(", ")));
   }
 
-  private static boolean reaches(TimelineHead head, RestorePoint point) {
-    return switch (point) {
-      case RestorePoint.Latest() -> true;
-      case RestorePoint.Lsn(long lsn) -> lsn <= head.endLsn();
-      case RestorePoint.Time(long millis) -> millis <= head.endMillis();
-    };
-  }
-
-  private static boolean precedes(Manifest backup, RestorePoint point) {
-    return switch (point) {
-      case RestorePoint.Latest() -> true;
-      case RestorePoint.Lsn(long lsn) -> backup.endLsn() <= lsn;
-      case RestorePoint.Time(long millis) -> backup.millis() <= millis;
-    };
-  }
-
-  /** Stops after the last timed record: untimed redo after it may belong to a later statement. */
-  private long lsnAt(long millis) throws IOException {
-    long lsn = backup.endLsn();
-    ArchivedRedo redo = redoFrom(lsn);
-    if (millis == backup.millis() && redo.gap().isPresent()) {
-      return lsn; // A backup's own time needs no archive.
-    }
-    try (Step step = Step.ofBytes("finding the restore point", head.endLsn() - lsn, _ -> {})) {
-      for (RedoGroup group; (group = redo.next()) != null; ) {
-        step.advance(group.endLsn() - group.startLsn());
-        long time =
-            LogicalRecord.of(group).stream().mapToLong(LogicalRecord::millis).max().orElse(0);
-        if (time > millis) {
-          break;
-        }
-        if (time != 0) {
-          lsn = group.endLsn();
-        }
-      }
-    }
-    return lsn;
+  /** What the operator must know about the clock that gave the commits their times. */
+  public List<String> notes() {
+    return notes;
   }
 
   public Manifest backup() {

@@ -3,7 +3,7 @@ package io.polarj.engine.api;
 /**
  * The limits of the binary log.
  *
- * @param retentionSeconds how long a file is kept after its last write; 0 for no limit
+ * @param retentionSeconds how long a file is kept after it was closed; 0 for no limit
  * @param maxBytes the total size above which the oldest files are removed
  * @param maxFileBytes the size at which a file is closed, after the transaction that reaches it
  */

@@ -1,5 +1,6 @@
 package io.polarj.engine.api;
 
+import io.polarj.platform.clock.ClockHistory;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +21,12 @@ public interface EngineAdmin extends EngineInfo, PageCache {
 
   default Flashback flashback() {
     return Flashback.OFF;
+  }
+
+  /** Translates between wall time and the database time in which retentions are measured. */
+  @Internal
+  default ClockHistory clockHistory() {
+    return ClockHistory.EMPTY;
   }
 
   /** The granted and pending metadata locks of this node. */

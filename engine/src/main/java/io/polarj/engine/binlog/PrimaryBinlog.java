@@ -3,6 +3,7 @@ package io.polarj.engine.binlog;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.BinlogSettings;
 import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.clock.DatabaseClock;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
@@ -54,13 +55,14 @@ public final class PrimaryBinlog extends StoredBinlog {
   private boolean interrupted;
 
   /** Continues the stored log, if it is on. No transaction may have ended since recovery. */
-  public PrimaryBinlog(Kernel kernel, Transactions transactions, Dictionary dictionary) {
+  public PrimaryBinlog(
+      Kernel kernel, Transactions transactions, Dictionary dictionary, DatabaseClock clock) {
     super(transactions, dictionary);
     this.kernel = kernel;
     this.transactions = transactions;
     this.dictionary = dictionary;
     thread = kernel.threads().retrying("binlog", this::step);
-    publisher = new Publisher(kernel, transactions, dictionary, thread::stopping);
+    publisher = new Publisher(kernel, transactions, dictionary, clock, thread::stopping);
   }
 
   /** {@code forked}: the database is a new copy of another. That is durable on return. */

@@ -3,12 +3,14 @@ package io.polarj.engine.binlog;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.BinlogSettings;
+import io.polarj.engine.clock.DatabaseClock;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UnpublishedCommits;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -34,6 +36,7 @@ final class Publisher {
   private final Transactions transactions;
   private final UnpublishedCommits unpublished;
   private final Dictionary dictionary;
+  private final DatabaseClock clock;
   private final BinlogIndex index;
   private final BooleanSupplier stopping;
 
@@ -46,7 +49,12 @@ final class Publisher {
   private volatile long totalBytes;
 
   Publisher(
-      Kernel kernel, Transactions transactions, Dictionary dictionary, BooleanSupplier stopping) {
+      Kernel kernel,
+      Transactions transactions,
+      Dictionary dictionary,
+      DatabaseClock clock,
+      BooleanSupplier stopping) {
+    this.clock = clock;
     this.kernel = kernel;
     this.transactions = transactions;
     this.dictionary = dictionary;
@@ -182,7 +190,7 @@ final class Publisher {
 
   private void rotateIfDue(BinlogSettings settings) {
     BinlogFile file = newest.file();
-    boolean old = System.currentTimeMillis() - newest.createdMillis() >= settings.fileMillis();
+    boolean old = clock.nowMicros() / 1000 - newest.createdMillis() >= settings.fileMillis();
     if (history.forkLsn() == 0
         && file.lastTransaction() >= file.firstTransaction()
         && (old || file.sizeBytes() >= settings.fileBytes())) {
@@ -234,7 +242,7 @@ final class Publisher {
   private void create(long number, Map<UUID, Long> previous, UUID source, long startLsn) {
     beforeWrite();
     int id = Math.toIntExact(dictionary.reserveIds(1));
-    long now = System.currentTimeMillis();
+    long now = clock.wallMillis();
     BinlogFile empty =
         new BinlogFile(
             id, number, 0, previous, source, previous.getOrDefault(source, 0L), now, false);
@@ -243,7 +251,9 @@ final class Publisher {
       FileTree.create(kernel, id);
       appender =
           new FileAppender(
-              tree(id), new StoredFile(empty, now, startLsn, startLsn), this::beforeWrite);
+              tree(id),
+              new StoredFile(empty, clock.nowMicros() / 1000, startLsn, startLsn),
+              this::beforeWrite);
       appender.appendFileHeader();
       store(appender.flush(startLsn, false));
     } catch (EngineException.NoSpace e) {
@@ -277,7 +287,6 @@ final class Publisher {
 
   /** Removes the oldest files while they are too old or the log is too large. */
   void expire(BinlogSettings settings) {
-    long oldestKept = System.currentTimeMillis() - settings.retentionMillis();
     long bytes = 0;
     for (StoredFile stored : files) {
       bytes += stored.file().sizeBytes();
@@ -287,13 +296,20 @@ final class Publisher {
       BinlogFile oldest = files.getFirst().file();
       // A consumer must be able to finish a transaction that alone exceeds the limit.
       boolean tooLarge = totalBytes > settings.maxBytes() && files.size() > 2;
-      if (!tooLarge && oldest.modifiedMillis() >= oldestKept) {
+      if (!tooLarge && !oldestHasExpired(settings)) {
         return;
       }
       bytes -= oldest.sizeBytes();
       totalBytes = bytes;
       removeOldest();
     }
+  }
+
+  /** The times of commits are wall times, so a file's age counts from its successor's creation. */
+  private boolean oldestHasExpired(BinlogSettings settings) {
+    long closedMillis = files.stream().skip(1).findFirst().orElseThrow().createdMillis();
+    return settings.retentionSeconds() != 0
+        && clock.hasExpired(closedMillis * 1000, Duration.ofSeconds(settings.retentionSeconds()));
   }
 
   void purgeBefore(long number) {

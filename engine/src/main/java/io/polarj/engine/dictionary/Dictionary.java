@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -45,6 +46,7 @@ import java.util.function.Supplier;
  * 'F' u64 id     the floor of a leaf, see LeafFloors
  * 'B'            the files of the binary log, see BinlogIndex
  * 'H'            the flashback window, see HistoryRows
+ * 'K'            the history of the primaries' clocks, see ClockRows
  * 'O', 'P'       views, routines, triggers and accounts, see ObjectRows
  * </pre>
  */
@@ -70,6 +72,7 @@ public final class Dictionary {
   /** A lower bound on the LSNs of the 'D' rows. */
   private final AtomicLong oldestDropLsn = new AtomicLong();
 
+  private LongSupplier wallMillis = () -> 0;
   private long version;
   private Consumer<Mtr> atCommitPoint;
 
@@ -80,6 +83,11 @@ public final class Dictionary {
     this.objects = new ObjectRows(tree);
     this.floors = new LeafFloors(tree);
     this.version = version;
+  }
+
+  /** Sets the source of the times in DICTIONARY records. Without one, they have no time. */
+  public void clock(LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
   }
 
   public BTree tree() {
@@ -344,8 +352,7 @@ public final class Dictionary {
     @Override
     public void afterChange(Mtr mtr) {
       version++;
-      byte[] payload =
-          scope.appendTo(LogicalPayload.of(tableId, version, System.currentTimeMillis()));
+      byte[] payload = scope.appendTo(LogicalPayload.of(tableId, version, wallMillis.getAsLong()));
       noteChange(payload);
       mtr.logical(LogicalType.DICTIONARY, payload);
       if (atCommitPoint != null) {

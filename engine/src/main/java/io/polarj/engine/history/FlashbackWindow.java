@@ -4,6 +4,7 @@ import io.polarj.engine.api.Flashback;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.clock.ClockRows;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -13,6 +14,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.PastSnapshot;
 import io.polarj.engine.trx.ReadView;
+import io.polarj.platform.clock.ClockHistory;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the past from the stored {@link HistoryPoint}s, on any node. A time resolves to a {@link
  * ReadView}, with which a table is read as with any old snapshot. Thread-safe.
+ *
+ * <p>Points have database times. Only the arguments, results and messages have wall times.
  *
  * <p>The primary stores a new start of the window before purge may follow it. A reader holds back
  * purge first, and then checks that start. On the primary it therefore keeps its row versions. On a
@@ -37,23 +41,25 @@ public abstract sealed class FlashbackWindow implements Flashback
 
   private static final int SAMPLED_POINTS = 512;
 
-  private record Resolved(long generation, PastSnapshot snapshot) {}
+  private record Resolved(long generation, long micros, ReadView view) {}
 
   final HistoryRows rows;
+  private final ClockRows clock;
   private final CatalogCache catalog;
   private final AtomicReferenceArray<@Nullable Resolved> cache =
       new AtomicReferenceArray<>(CACHED_TIMES);
 
   FlashbackWindow(Dictionary dictionary, CatalogCache catalog) {
     this.rows = new HistoryRows(dictionary.tree());
+    this.clock = new ClockRows(dictionary.tree());
     this.catalog = catalog;
   }
 
   /** Stores the history up to a time, as far as this node can. */
-  abstract void recordUpTo(long micros);
+  abstract void recordUpTo(long wallMicros);
 
   /** Waits, for a limited time, until the history up to a time has reached this node. */
-  abstract void awaitRecorded(long micros, EngineTransaction reader);
+  abstract void awaitRecorded(long wallMicros, EngineTransaction reader);
 
   /** Waits until a new snapshot would include the LSN. */
   abstract void awaitVisible(long lsn, EngineTransaction reader);
@@ -63,72 +69,98 @@ public abstract sealed class FlashbackWindow implements Flashback
     EngineTransaction owner = (EngineTransaction) transaction;
     owner.requireActive();
     TableDef def = table.def();
-    long micros = Micros.of(time);
+    long wallMicros = Micros.of(time);
     PastSnapshot snapshot = owner.heldPast();
-    if (snapshot == null || snapshot.micros() != micros) {
-      snapshot = hold(def, micros, owner);
+    if (snapshot == null || snapshot.micros() != wallMicros) {
+      snapshot = hold(def, wallMicros, owner);
     }
     return new PastTable(table, storedAt(def, snapshot), owner.readerOf(snapshot));
   }
 
-  private PastSnapshot hold(TableDef table, long micros, EngineTransaction owner) {
-    recordUpTo(micros);
-    Resolved resolved = resolve(table, micros, owner);
-    awaitVisible(resolved.snapshot.view().lsn(), owner);
+  private PastSnapshot hold(TableDef table, long wallMicros, EngineTransaction owner) {
+    recordUpTo(wallMicros);
+    enabledState(table);
+    awaitRecorded(wallMicros, owner);
+    long micros = databaseMicros(table, wallMicros);
+    Resolved resolved = resolve(table, micros);
+    PastSnapshot snapshot = new PastSnapshot(wallMicros, resolved.view);
+    awaitVisible(resolved.view.lsn(), owner);
     owner.holdPast(
-        resolved.snapshot,
+        snapshot,
         () -> {
           if (stateWith(table, micros).generation() != resolved.generation) {
             throw refusal(table, "the flashback window has just been restarted");
           }
-          storedAt(table, resolved.snapshot);
+          storedAt(table, snapshot);
         });
-    return resolved.snapshot;
+    return snapshot;
   }
 
-  private Resolved resolve(TableDef table, long micros, EngineTransaction owner) {
+  private long databaseMicros(TableDef table, long wallMicros) {
+    return new WindowTimes(clockIn(enabledState(table)), cause -> refusal(table, cause))
+        .databaseMicros(wallMicros);
+  }
+
+  private ClockHistory clockIn(WindowState state) {
+    long lastMicros = rows.lastMicros(state); // Read first: periods are stored before their points.
+    return clock.read().between(state.oldestMicros(), lastMicros);
+  }
+
+  /** Whether the history on this node has reached the wall time. */
+  final boolean hasRecorded(long wallMicros) {
+    ClockHistory window = clockIn(rows.state());
+    return !window.periods().isEmpty()
+        && (window.periods().getLast().lastWallMicros() >= wallMicros
+            || !window.showing(wallMicros).isEmpty());
+  }
+
+  private String literal(long micros) {
+    return Micros.literal(clock.read().wallMicros(micros));
+  }
+
+  private Resolved resolve(TableDef table, long micros) {
     WindowState state = stateWith(table, micros);
     int slot = (int) (micros % CACHED_TIMES);
     Resolved resolved = cache.get(slot);
     if (resolved == null
         || resolved.generation != state.generation()
-        || resolved.snapshot.micros() != micros) {
-      awaitRecorded(micros, owner);
-      ReadView view = pointAt(table, state, micros).viewAt(micros);
-      resolved = new Resolved(state.generation(), new PastSnapshot(micros, view));
+        || resolved.micros != micros) {
+      resolved =
+          new Resolved(state.generation(), micros, pointAt(table, state, micros).viewAt(micros));
       cache.set(slot, resolved);
     }
     return resolved;
   }
 
-  /** The current state. Throws if it excludes the time. */
-  private WindowState stateWith(TableDef table, long micros) {
+  private WindowState enabledState(TableDef table) {
     WindowState state = rows.state();
     if (!state.limits().enabled()) {
       throw refusal(table, "no history is kept; set flashback.window to keep it from now on");
     }
+    return state;
+  }
+
+  /** The current state. Throws if it excludes the time. */
+  private WindowState stateWith(TableDef table, long micros) {
+    WindowState state = enabledState(table);
     if (micros < state.oldestMicros()) {
-      throw refusal(table, "it is before the flashback window");
+      throw refusal(table, WindowTimes.TOO_EARLY);
     }
     TimeRange repeated = state.repeatedAt(micros).orElse(null);
     if (repeated != null) {
       throw refusal(
           table,
           "the primary's clock stepped back; choose a time up to %s or from %s on"
-              .formatted(
-                  Micros.literal(repeated.first() - 1), Micros.literal(repeated.last() + 1)));
+              .formatted(literal(repeated.first() - 1), literal(repeated.last() + 1)));
     }
     return state;
   }
 
   private HistoryPoint pointAt(TableDef table, WindowState state, long micros) {
     HistoryPoint point =
-        rows.floor(state, micros).orElseThrow(() -> refusal(table, "it has no recorded history"));
+        rows.floor(state, micros).orElseThrow(() -> refusal(table, WindowTimes.NO_HISTORY));
     if (!point.times().contains(micros)) {
-      throw refusal(
-          table,
-          "it is in the future or has not been recorded; the closest earlier time is "
-              + Micros.literal(point.times().last()));
+      throw refusal(table, WindowTimes.NOT_RECORDED + literal(point.times().last()));
     }
     return point;
   }
@@ -167,9 +199,15 @@ public abstract sealed class FlashbackWindow implements Flashback
 
   /** The first readable time whose view has reached the LSN. */
   private Optional<Instant> oldestTime(WindowState state, long lsn) {
-    return rows.first(state, state.oldestMicros(), point -> point.lastLsn() >= lsn)
-        .map(point -> Math.max(state.oldestMicros(), point.timeOf(lsn)))
+    ClockHistory history = clock.read();
+    long oldest =
+        Math.max(
+            state.oldestMicros(),
+            history.periods().isEmpty() ? 0 : history.periods().getFirst().firstMicros());
+    return rows.first(state, oldest, point -> point.lastLsn() >= lsn)
+        .map(point -> Math.max(oldest, point.timeOf(lsn)))
         .map(micros -> state.repeatedAt(micros).map(range -> range.last() + 1).orElse(micros))
+        .map(history::wallMicros)
         .map(Micros::toInstant);
   }
 

@@ -1,6 +1,7 @@
 package io.polarj.engine.history;
 
 import io.polarj.engine.background.BackgroundThread;
+import io.polarj.engine.clock.DatabaseClock;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
@@ -11,8 +12,8 @@ import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.PastSnapshot;
 import io.polarj.engine.trx.ReadView;
 import io.polarj.engine.trx.Transactions;
+import io.polarj.engine.trx.UndoSegments;
 import io.polarj.platform.FormatLevel;
-import io.polarj.platform.clock.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
   private static final Logger LOG = LoggerFactory.getLogger(PrimaryWindow.class);
 
   /** Keeps {@code NOW()} minus the window readable, although it is rounded down to a second. */
-  private static final long GRACE_MICROS = 2_000_000;
+  private static final Duration GRACE = Duration.ofSeconds(2);
 
   private static final long MIN_HALVED_BYTES = 1 << 20;
   private static final Duration IDLE_PAUSE = Duration.ofHours(1);
@@ -47,7 +48,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
 
   private final Kernel kernel;
   private final Transactions transactions;
-  private final Clock clock;
+  private final DatabaseClock clock;
   private final BackgroundThread thread;
   private volatile WindowState state;
 
@@ -64,7 +65,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
       Transactions transactions,
       Dictionary dictionary,
       CatalogCache catalog,
-      Clock clock) {
+      DatabaseClock clock) {
     super(dictionary, catalog);
     this.kernel = kernel;
     this.transactions = transactions;
@@ -76,10 +77,18 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
     }
   }
 
+  /** The newest time in a stored point or END record. */
+  public static long usedMicros(Dictionary dictionary, UndoSegments segments) {
+    return usedMicros(new HistoryRows(dictionary.tree()), segments);
+  }
+
+  private static long usedMicros(HistoryRows rows, UndoSegments segments) {
+    return Math.max(rows.lastMicros(rows.state()), segments.newestEndMicros());
+  }
+
   private void resume() {
     HistoryPoint last = rows.last(state).orElse(null);
-    long usedMicros = Math.max(rows.lastMicros(state), transactions.segments().newestEndMicros());
-    long micros = Math.max(now(), usedMicros + 1);
+    long micros = Math.max(now(), usedMicros(rows, transactions.segments()) + 1);
     oldestView = rows.first(state).map(point -> point.viewAt(state.oldestMicros())).orElse(null);
     long lsn = openJournal(() -> micros, last == null ? 0 : last.bytesAfter()).view().lsn();
     tail = last == null ? null : new Tail(last, lsn, micros);
@@ -100,7 +109,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
   }
 
   private long now() {
-    return Micros.of(clock.wallTime());
+    return clock.nowMicros();
   }
 
   public void start() {
@@ -190,6 +199,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
       return;
     }
     try {
+      clock.storeIfDue(); // A reader must find the period of every stored point.
       TimeRange repeated = open.repeated().orElse(null);
       if (repeated != null && repeated.last() - now() > Micros.of(state.limits().window())) {
         LOG.warn("the clock has stepped back by more than the flashback window, which restarts");
@@ -242,8 +252,12 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
     if (open == null) {
       return;
     }
-    long expired = now() - GRACE_MICROS - Micros.of(state.limits().window());
-    long from = Math.max(state.oldestMicros(), expired);
+    Duration kept = state.limits().window().plus(GRACE);
+    long expired = now() - Micros.of(kept);
+    long from =
+        clock.hasExpired(expired, kept)
+            ? Math.max(state.oldestMicros(), expired)
+            : state.oldestMicros();
     long total = open.totalBytes();
     HistoryPoint first =
         rows.first(state, from, point -> total - point.bytesBefore() <= maxBytes).orElse(null);
@@ -283,12 +297,13 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
   }
 
   @Override
-  void recordUpTo(long micros) {
+  void recordUpTo(long wallMicros) {
     CommitJournal open = journal;
     HistoryPoint last = newest;
     if (open != null
         && (last == null
-            || micros > last.times().last()
+            || wallMicros > clock.history().wallMicros(last.times().last())
+            || clock.hasUnstoredPeriods()
             || now() < last.times().last()
             || open.repeated().isPresent())) {
       record();
@@ -296,7 +311,7 @@ public final class PrimaryWindow extends FlashbackWindow implements AutoCloseabl
   }
 
   @Override
-  void awaitRecorded(long micros, EngineTransaction reader) {
+  void awaitRecorded(long wallMicros, EngineTransaction reader) {
     // The reader has stored the points itself.
   }
 

@@ -39,14 +39,14 @@ public final class ReplicaWindow extends FlashbackWindow {
   }
 
   @Override
-  void recordUpTo(long micros) {
+  void recordUpTo(long wallMicros) {
     // Only the primary records.
   }
 
   @Override
-  void awaitRecorded(long micros, EngineTransaction reader) {
-    if (micros < Micros.of(clock.wallTime().plus(MAX_WAIT))) {
-      await(() -> rows.lastMicros(rows.state()) >= micros, reader);
+  void awaitRecorded(long wallMicros, EngineTransaction reader) {
+    if (wallMicros < Micros.of(clock.wallTime().plus(MAX_WAIT))) {
+      await(() -> hasRecorded(wallMicros), reader);
     }
   }
 

@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * </pre>
  *
  * @param generation rises whenever all history is discarded
- * @param repeated the times that a primary's clock has shown twice, ascending and disjoint
+ * @param repeated the times that have occurred twice, ascending and disjoint. From format level
+ *     0.6, only a step that is too small to begin a clock period causes that.
  */
 @NullMarked
 record WindowState(Limits limits, long generation, long oldestMicros, List<TimeRange> repeated) {

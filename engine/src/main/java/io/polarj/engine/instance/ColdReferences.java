@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.clock.ClockRows;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -11,6 +12,7 @@ import io.polarj.engine.redo.RedoGroup;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.ClockHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -111,6 +113,15 @@ public final class ColdReferences {
         .forEach(changedIndexes::add);
     coldTrees = trees;
     dictionaryChanged = false;
+  }
+
+  /** The stored history of the copy's clock. The redo must have made the pages consistent. */
+  public ClockHistory clockHistory() throws IOException {
+    try {
+      return new ClockRows(dictionary.tree()).read();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   public FormatLevel formatLevel() throws IOException {

@@ -3,6 +3,7 @@ package io.polarj.engine.instance;
 import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
+import io.polarj.engine.clock.DatabaseClock;
 import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
@@ -54,7 +55,7 @@ final class PrimaryComponents {
 
   final FileSystem fileSystem;
   final EngineConfig config;
-  final Clock clock;
+  final DatabaseClock clock;
   final Hooks hooks;
   final Kernel kernel;
   final Dictionary dictionary;
@@ -129,11 +130,10 @@ final class PrimaryComponents {
       Kernel kernel,
       Hooks hooks,
       RecoveredTransactions recovered,
-      Clock clock) {
+      Clock hostClock) {
     fileSystem = storage.volume();
     spareSpace = new SpareSpace(kernel, storage);
     this.config = config;
-    this.clock = clock;
     this.kernel = kernel;
     this.hooks = hooks;
     dictionary =
@@ -146,7 +146,11 @@ final class PrimaryComponents {
     List<UndoSegments.Recovered> found = new ArrayList<>(1);
     UndoSegments segments = UndoSegments.open(undo, SystemPages.UNDO_DIRECTORY, found);
     TransactionTable table = transactionTable(found.get(0), recovered.nextId());
-    transactions = new Transactions(table, undo, segments, kernel);
+    clock =
+        new DatabaseClock(
+            kernel, dictionary.tree(), hostClock, PrimaryWindow.usedMicros(dictionary, segments));
+    dictionary.clock(clock::wallMillis);
+    transactions = new Transactions(table, undo, segments, kernel, clock);
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     catalog = new CatalogCache();
     dictionary.publishAll(catalog, dictionary.version());
@@ -180,7 +184,7 @@ final class PrimaryComponents {
     if (held) {
       purge.remoteBound(() -> 0);
     }
-    binlog = new PrimaryBinlog(kernel, transactions, dictionary);
+    binlog = new PrimaryBinlog(kernel, transactions, dictionary, clock);
     transactions.onEnd(this::transactionEnded);
     prepared = new PreparedTransactions(transactions);
     rollbacks = transactions.backgroundRollbacks();
@@ -290,6 +294,7 @@ final class PrimaryComponents {
       maintenance.close();
       if (kernel.redo().healthy()) {
         tables.storeExactAutoIncrements();
+        clock.storeAtShutdown();
       }
     } finally {
       kernel.close();

@@ -32,6 +32,7 @@ import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.ClockHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -195,6 +196,12 @@ public final class PrimaryEngine implements ForwardedDdl {
   @Override
   public Flashback flashback() {
     return components.flashback;
+  }
+
+  /** Ends at the current time. */
+  @Override
+  public ClockHistory clockHistory() {
+    return components.clock.history();
   }
 
   @Override

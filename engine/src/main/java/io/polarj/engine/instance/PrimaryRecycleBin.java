@@ -23,8 +23,6 @@ import io.polarj.engine.trx.LoggedDdl;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,7 +94,7 @@ final class PrimaryRecycleBin implements RecycleBin {
       statement.binOutcome(Outcome.DELETED);
       return null;
     }
-    long now = ChronoUnit.MICROS.between(Instant.EPOCH, components.clock.wallTime());
+    long now = components.clock.nowMicros();
     long micros = lastMicros.updateAndGet(last -> Math.max(last + 1, now));
     if (statement.binOutcome() == Outcome.NOT_OFFERED) {
       latestStatementMicros = micros;

@@ -17,6 +17,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.binlog.ReplicaBinlog;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
+import io.polarj.engine.clock.ClockRows;
 import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
@@ -47,6 +48,7 @@ import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.ClockHistory;
 import io.polarj.platform.clock.SystemClock;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -424,6 +426,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public Statistics statistics() {
     return statistics;
+  }
+
+  @Override
+  public ClockHistory clockHistory() {
+    return new ClockRows(dictionary.tree()).read();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.MetadataMode;
+import io.polarj.platform.clock.ClockHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Purges the recycle bin's expired and surplus entries. When {@link SpareSpace} runs out, it also
  * purges the oldest entries or shortens the flashback window, whichever holds more. The latest
- * statement's small entries stay until writes are refused. Thread-safe.
+ * statement's small entries stay until writes are refused. It also stores the readings of the
+ * database clock. Thread-safe.
  */
 @NullMarked
 public final class RetentionJob implements AutoCloseable {
@@ -79,9 +81,19 @@ public final class RetentionJob implements AutoCloseable {
   }
 
   private long step() {
-    runOnce(components.clock.wallTime());
+    runOnce();
     applySettings.run();
     return (inUse() ? PERIOD : IDLE_PERIOD).toNanos();
+  }
+
+  private void storeClock() {
+    try {
+      if (!components.kernel.throttle().refusesNewWork()) {
+        components.kernel.log().waitDurable(components.clock.storeIfDue(), thread::stopping);
+      }
+    } catch (EngineException.NoSpace e) {
+      LOG.debug("the clock's history is stored once there is free space", e);
+    }
   }
 
   private boolean inUse() {
@@ -91,13 +103,20 @@ public final class RetentionJob implements AutoCloseable {
   }
 
   /** Runs a round on this thread. */
+  public void runOnce() {
+    storeClock();
+    runOnce(components.clock.now());
+  }
+
+  /** Runs a round on this thread, at a database time. */
   public synchronized void runOnce(Instant now) {
     list();
     purge(surplus, Long.MAX_VALUE);
     list();
+    ClockHistory clock = components.clock.history();
     purge(
         deletions.stream()
-            .filter(each -> !now.isBefore(each.origin().expiry(bin.retention())))
+            .filter(each -> !now.isBefore(each.origin().expiry(bin.retention(), clock)))
             .toList(),
         Long.MAX_VALUE);
     list();
@@ -260,8 +279,7 @@ public final class RetentionJob implements AutoCloseable {
 
   /** Whether a lack of space has cost entries or history in the last minute. */
   public boolean givesWay() {
-    return Duration.between(lastRelease, components.clock.wallTime()).abs().compareTo(REPORT_PERIOD)
-        < 0;
+    return Duration.between(lastRelease, components.clock.now()).abs().compareTo(REPORT_PERIOD) < 0;
   }
 
   Map<String, Long> counters() {
@@ -269,6 +287,7 @@ public final class RetentionJob implements AutoCloseable {
         "Polarj_recycle_bin_length",
             deletions.stream().mapToLong(each -> each.entries().size()).sum(),
         "Polarj_recycle_bin_bytes", binBytes(),
+        "Polarj_clock_steps", components.clock.steps(),
         "Polarj_recycle_evictions", evictions.get(),
         "Polarj_flashback_shortenings", shortenings.get());
   }

@@ -16,6 +16,7 @@ import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.file.OpenMode;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import java.io.IOException;
 import java.util.List;
@@ -76,8 +77,13 @@ public final class StoredDatabase {
    */
   public static PrimaryEngine openHeld(
       DatabaseStorage storage, EngineConfig config, WarmStart warm) {
+    return openHeld(storage, config, warm, SystemClock.INSTANCE);
+  }
+
+  public static PrimaryEngine openHeld(
+      DatabaseStorage storage, EngineConfig config, WarmStart warm, Clock clock) {
     return new PrimaryEngine(
-        PrimaryComponents.open(storage, config, /* held= */ true, warm, SystemClock.INSTANCE));
+        PrimaryComponents.open(storage, config, /* held= */ true, warm, clock));
   }
 
   /** Whether the volume has a database whose creation was completed. */

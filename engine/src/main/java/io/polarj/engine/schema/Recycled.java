@@ -1,12 +1,14 @@
 package io.polarj.engine.schema;
 
+import io.polarj.platform.clock.ClockHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The origin of a table or schema in the recycle bin. Times are microseconds since the epoch.
+ * The origin of a table or schema in the recycle bin. Times are microseconds of database time,
+ * which a {@link ClockHistory} translates.
  *
  * @param table empty for a schema
  * @param micros identifies the statement: only a schema and its tables have the same time
@@ -49,6 +51,11 @@ public record Recycled(Cause cause, String schema, String table, long micros, lo
     return retention.isZero()
         ? Instant.EPOCH.plus(expiryMicros, ChronoUnit.MICROS)
         : time().plus(retention);
+  }
+
+  /** Like {@link #expiry(Duration)}, but later for an entry whose age is unknown. */
+  public Instant expiry(Duration retention, ClockHistory clock) {
+    return expiry(retention).plus(clock.retainedFrom(micros) - micros, ChronoUnit.MICROS);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LongReads;
+import io.polarj.engine.clock.DatabaseClock;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.RedoLog;
@@ -81,6 +82,7 @@ public final class Transactions {
   private final EntryGates entryGates = new EntryGates();
   private final UndoLog undoLog;
   private final UndoSegments segments;
+  private final DatabaseClock clock;
   private final RedoLog log;
   private final WriteThrottle throttle;
   private final SpaceReserve reserve;
@@ -99,7 +101,12 @@ public final class Transactions {
 
   /** The transactions of a primary. */
   public Transactions(
-      TransactionTable table, UndoLog undoLog, UndoSegments segments, Kernel kernel) {
+      TransactionTable table,
+      UndoLog undoLog,
+      UndoSegments segments,
+      Kernel kernel,
+      DatabaseClock clock) {
+    this.clock = clock;
     this.table = table;
     this.rowLocks = new RowLocks(waitForGraph, table::running);
     this.undoLog = undoLog;
@@ -123,6 +130,7 @@ public final class Transactions {
     this.rowLocks = new RowLocks(waitForGraph, table::running);
     this.undoLog = undoLog;
     this.segments = null;
+    this.clock = null;
     this.log = null;
     this.throttle = null;
     this.reserve = null;
@@ -289,7 +297,7 @@ public final class Transactions {
       undoLog.appendEnd(mtr, segment, trxId, rolledBack, undone, micros);
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
-          LogicalPayload.of(trxId, System.currentTimeMillis()));
+          LogicalPayload.of(trxId, clock.wallMillis()));
       // A snapshot that sees this commit must find it in the segment (RowLog).
       synchronized (segment) {
         lsn =

@@ -205,12 +205,16 @@ final class FlashbackWindowTest {
 
   @Test
   void theWindowRecoversFromAClockThatWasFarAhead() {
-    pass(Duration.ofDays(365));
+    Instant before = set(0);
+    database.stepClock(Duration.ofDays(365));
     set(1);
-    pass(Duration.ofDays(-365));
+    pass(MINUTE);
+    database.stepClock(Duration.ofDays(-365));
     Instant time = set(2);
     set(3);
+    assertThat(at(database.primary, before)).isZero();
     assertThat(at(database.primary, time)).isEqualTo(2);
+    assertRefused(before.plusSeconds(30), "clock skipped it");
     pass(HOUR.plus(MINUTE));
     assertThat(backlog()).isZero();
   }
@@ -222,8 +226,8 @@ final class FlashbackWindowTest {
     pass(MINUTE.multipliedBy(30));
     Instant kept = database.now();
     set(3);
-    database.failOver(MINUTE.multipliedBy(45));
-    database.settle();
+    database.failOver(HOUR.multipliedBy(5));
+    pass(MINUTE.multipliedBy(45));
     assertThat(backlog()).isEqualTo(1);
     database.keep(HOUR.multipliedBy(24), 0);
     database.failOver(Duration.ZERO);
@@ -348,7 +352,7 @@ final class FlashbackWindowTest {
             primary.transactions(),
             primary.dictionary(),
             primary.catalogCache(),
-            database)) {
+            database.components.clock)) {
       reopened.runOnce();
     }
     assertThat(pool.readRequests() - before).isLessThan(12);

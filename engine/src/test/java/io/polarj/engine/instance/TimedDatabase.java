@@ -21,14 +21,21 @@ final class TimedDatabase implements Clock, AutoCloseable {
   static final EngineConfig CONFIG = new EngineConfig(32L << 20, 2 << 20, 4 << 20, 64 << 20, 75, 5);
 
   private final AtomicLong micros = new AtomicLong(TimeUnit.DAYS.toMicros(10_000));
+  private final AtomicLong steppedMicros = new AtomicLong();
   private final TestStorage storage;
+  PrimaryComponents components;
   PrimaryEngine primary;
   ReplicaEngine replica;
 
   TimedDatabase(TestStorage.Mode mode) {
+    this(mode, FormatLevel.NEWEST);
+  }
+
+  TimedDatabase(TestStorage.Mode mode, FormatLevel level) {
     storage = mode.create();
-    StoredDatabase.create(storage.writer(), CONFIG, FormatLevel.NEWEST).close();
-    primary = openPrimary();
+    StoredDatabase.create(storage.writer(), CONFIG, level).close();
+    components = openComponents();
+    primary = new PrimaryEngine(components);
     replica = ReplicaEngine.open(storage.reader(), CONFIG);
     attach();
   }
@@ -50,11 +57,18 @@ final class TimedDatabase implements Clock, AutoCloseable {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return (micros.get() - steppedMicros.get()) * 1000;
   }
 
+  /** Lets time pass. */
   void moveClock(Duration step) {
     micros.addAndGet(TimeUnit.MICROSECONDS.convert(step));
+  }
+
+  /** Sets the wall clock, while no time passes. */
+  void stepClock(Duration step) {
+    steppedMicros.addAndGet(TimeUnit.MICROSECONDS.convert(step));
+    moveClock(step);
   }
 
   void keep(Duration window, long maxBytes) {
@@ -62,11 +76,11 @@ final class TimedDatabase implements Clock, AutoCloseable {
   }
 
   /** Without the window's thread, the test decides which points are stored at a crash. */
-  private PrimaryEngine openPrimary() {
-    PrimaryComponents components =
+  private PrimaryComponents openComponents() {
+    PrimaryComponents opened =
         PrimaryComponents.open(storage.writer(), CONFIG, /* held= */ true, WarmStart.cold(), this);
-    components.flashback.close();
-    return new PrimaryEngine(components);
+    opened.flashback.close();
+    return opened;
   }
 
   private void attach() {
@@ -95,8 +109,9 @@ final class TimedDatabase implements Clock, AutoCloseable {
 
   void failOver(Duration clockStep) {
     primary.abandon();
-    moveClock(clockStep);
-    primary = openPrimary();
+    stepClock(clockStep);
+    components = openComponents();
+    primary = new PrimaryEngine(components);
     attach();
   }
 
@@ -104,7 +119,8 @@ final class TimedDatabase implements Clock, AutoCloseable {
     primary.abandon();
     replica.close();
     storage.restart(random);
-    primary = openPrimary();
+    components = openComponents();
+    primary = new PrimaryEngine(components);
     replica = ReplicaEngine.open(storage.reader(), CONFIG);
     attach();
   }

@@ -1,2 +1,2 @@
-/** The injectable source of time. */
+/** The injectable source of time, and the record of a wall clock's steps. */
 package io.polarj.platform.clock;

@@ -24,6 +24,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.Partition;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.ClockHistory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,6 +168,11 @@ final class LeasedEngine implements ReadOnlyEngine {
   @Override
   public Flashback flashback() {
     return instance().engine().flashback();
+  }
+
+  @Override
+  public ClockHistory clockHistory() {
+    return instance().engine().clockHistory();
   }
 
   @Override

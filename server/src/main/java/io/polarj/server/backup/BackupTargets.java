@@ -6,7 +6,7 @@ import io.polarj.backup.cold.StoreAccess;
 import io.polarj.backup.encryption.MasterKeys;
 import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
-import io.polarj.engine.storage.RedoFeed;
+import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -91,12 +91,18 @@ public final class BackupTargets {
 
   /** Starts archiving if it is configured. Call this while the engine still holds all redo. */
   public static Optional<RedoArchiver> startArchiver(
-      RedoFeed redo, KnownStores known, Path data, long volumeBytes, Settings settings) {
+      PrimaryEngine engine, KnownStores known, Path data, long volumeBytes, Settings settings) {
     long maxHeldBytes = Math.min(settings.get(BackupKeys.BACKUP_REDO_MAX), volumeBytes / 4);
     Duration interval = settings.get(BackupKeys.BACKUP_ARCHIVE_INTERVAL);
     return archive(settings)
         .map(store ->
             RedoArchiver.start(
-                redo, known, new ClusterRecord(data), store, maxHeldBytes, interval));
+                engine.redo(),
+                engine::clockHistory,
+                known,
+                new ClusterRecord(data),
+                store,
+                maxHeldBytes,
+                interval));
   }
 }

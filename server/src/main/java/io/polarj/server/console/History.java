@@ -59,13 +59,13 @@ final class History {
     this.wallMillis = wallMillis;
     for (Part part : Part.values()) {
       Path file = directory.resolve(part.label() + ".jsonl");
-      journals.put(part, new Journal(file, part.maxAge, part.maxRecords, wallMillis.getAsLong()));
+      journals.put(part, new Journal(file, part.maxAge, part.maxRecords));
     }
   }
 
   /** See {@link Journal} for the fields that a record needs. */
   synchronized void add(Part part, Object record) {
-    journals.get(part).add(JSON.valueToTree(record), ++position, wallMillis.getAsLong());
+    journals.get(part).add(JSON.valueToTree(record), ++position);
   }
 
   /** The records that were added since the cursor was returned, and the next cursor. */

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A set of JSON objects, bounded in age and number, in memory and in a file with one per line. Each
- * has a unique {@code key} and its time in {@code millis}, so adding one again has no effect.
+ * A set of JSON objects, bounded in number, in memory and in a file with one per line. Each has a
+ * unique {@code key} and its time in {@code millis}, so adding one again has no effect. Old records
+ * are only hidden, because the clock that calls them old may be wrong.
  *
  * <p>The file has at most twice the limit of lines. It is not synced, and damaged lines are
  * skipped. While it cannot be written, the records stay in memory. Not thread-safe.
@@ -53,42 +54,42 @@ final class Journal {
 
   private boolean failing;
 
-  Journal(Path file, Duration maxAge, int maxRecords, long nowMillis) {
+  Journal(Path file, Duration maxAge, int maxRecords) {
     this.file = file;
     this.maxAge = maxAge;
     this.maxRecords = maxRecords;
     try {
       if (Files.exists(file)) {
-        new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-            .lines()
-            .forEach(line -> load(line, nowMillis));
+        new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(this::load);
       }
     } catch (IOException e) {
       LOG.warn("the console's history in {} cannot be read and is skipped: {}", file, e.toString());
     }
   }
 
-  private void load(String line, long nowMillis) {
+  private void load(String line) {
     try {
-      insert(JSON.readTree(line), 0, nowMillis);
+      insert(JSON.readTree(line), 0);
     } catch (JacksonException e) {
       LOG.info("skipping a damaged line of {}: {}", file, e.getOriginalMessage());
     }
   }
 
-  void add(JsonNode record, long position, long nowMillis) {
-    insert(record, position, nowMillis).ifPresent(this::store);
+  void add(JsonNode record, long position) {
+    insert(record, position).ifPresent(this::store);
   }
 
-  /** Returns the entry if it is new and within the limits. */
-  private Optional<Entry> insert(JsonNode record, long position, long nowMillis) {
+  /** Returns the entry if it is new and within the limit. */
+  private Optional<Entry> insert(JsonNode record, long position) {
     String key = record.path("key").asText();
     if (!keys.add(key)) {
       return Optional.empty();
     }
     Entry entry = new Entry(record.path("millis").asLong(), key, position, line(record));
     entries.add(entry);
-    trim(nowMillis);
+    if (entries.size() > maxRecords) {
+      keys.remove(entries.removeFirst().key());
+    }
     return keys.contains(key) ? Optional.of(entry) : Optional.empty();
   }
 
@@ -97,14 +98,6 @@ final class Journal {
       return JSON.writeValueAsString(record);
     } catch (JacksonException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private void trim(long nowMillis) {
-    long oldestMillis = nowMillis - maxAge.toMillis();
-    while (entries.size() > maxRecords
-        || (!entries.isEmpty() && entries.getFirst().millis() < oldestMillis)) {
-      keys.remove(entries.removeFirst().key());
     }
   }
 
@@ -134,7 +127,10 @@ final class Journal {
 
   /** The records that have arrived after the position, the oldest first. */
   List<String> after(long position, long nowMillis) {
-    trim(nowMillis);
-    return entries.stream().filter(entry -> entry.position() > position).map(Entry::json).toList();
+    long oldestMillis = nowMillis - maxAge.toMillis();
+    return entries.stream()
+        .filter(entry -> entry.position() > position && entry.millis() >= oldestMillis)
+        .map(Entry::json)
+        .toList();
   }
 }

@@ -54,7 +54,7 @@ final class PrimaryService implements WriterService {
           node.cluster().isBranch()
               ? Optional.empty()
               : BackupTargets.startArchiver(
-                  engine.redo(),
+                  engine,
                   context.stores(),
                   node.dataDirectory(),
                   context.access().volume().sizeBytes(),

@@ -8,7 +8,6 @@ import io.polarj.engine.replay.LogSummary;
 import io.polarj.replication.standby.StandbyNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 
 /**
  * What a cluster's writer tells {@code polarj cold prune}.
@@ -24,8 +23,8 @@ public record ColdReport(ColdUse use, DatabaseCopy database) {
   public static ColdReport ofPrimary(PrimaryEngine engine) throws InterruptedException {
     ColdUse use = engine.diagnostics().coldUse();
     long lsn = use.position().lsn();
-    Instant deadline = Instant.now().plus(READER_WAIT);
-    while (engine.diagnostics().remoteHorizon() < lsn && Instant.now().isBefore(deadline)) {
+    long deadline = System.nanoTime() + READER_WAIT.toNanos();
+    while (engine.diagnostics().remoteHorizon() < lsn && System.nanoTime() - deadline < 0) {
       Thread.sleep(POLL_PERIOD);
     }
     return new ColdReport(

@@ -18,7 +18,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.function.Predicate;
@@ -144,7 +143,7 @@ public final class SiteClient implements SourceConnection {
    */
   public SiteState await(Predicate<SiteState> condition, Duration limit)
       throws IOException, InterruptedException {
-    Instant deadline = Instant.now().plus(limit);
+    long deadline = System.nanoTime() + limit.toNanos();
     String last;
     do {
       try {
@@ -159,7 +158,7 @@ public final class SiteClient implements SourceConnection {
         last = e.getMessage();
       }
       Thread.sleep(POLL_MILLIS);
-    } while (Instant.now().isBefore(deadline));
+    } while (System.nanoTime() - deadline < 0);
     throw new IOException(
         "timed out after %d s waiting for %s; its last state: %s"
             .formatted(limit.toSeconds(), address, last));

@@ -37,8 +37,6 @@ public final class SwitchDaemon implements AutoCloseable {
   /** The maximum length of a Unix domain socket path. */
   private static final int MAX_PATH_BYTES = 107;
 
-  /** The backoff after a failed accept, for example when out of file descriptors. */
-
   /** State shared by all sessions. */
   record Common(
       ThreadLoop loop,

@@ -3,9 +3,11 @@ package io.polarj.server.backup.command;
 import io.polarj.backup.BackupWriter;
 import io.polarj.backup.Retention;
 import io.polarj.backup.Verification;
+import io.polarj.backup.archive.ArchivedClock;
 import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.archive.Inventory;
 import io.polarj.backup.archive.Reach;
+import io.polarj.backup.archive.TimelineHead;
 import io.polarj.backup.cold.ColdListing;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Repository;
@@ -20,6 +22,7 @@ import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,6 +188,12 @@ public final class BackupCommand {
           window.toLsn(),
           window.timeline());
     }
+    for (TimelineHead leaf : inventory.leaves()) {
+      inventory.backupsOf(leaf).stream()
+          .findFirst()
+          .map(oldest -> ArchivedClock.of(inventory, leaf, oldest.endLsn()).describeSteps())
+          .ifPresent(steps -> steps.forEach(System.out::println));
+    }
   }
 
   @Command(
@@ -220,25 +229,58 @@ public final class BackupCommand {
       @Option(
               names = "--keep-days",
               paramLabel = "DAYS",
-              description = "Keep every point of the last DAYS days restorable.")
+              description =
+                  "Keep every point of the last DAYS days restorable. Only the time for which the database ran counts.")
           Optional<Integer> days,
       @Option(names = "--dry-run", description = "Only report what would be removed.")
           boolean dryRun,
       @Option(
               names = "--quick",
               description = "Remove older backups without reading the newest one first.")
-          boolean quick) {
+          boolean quick,
+      @Option(
+              names = "--trust-clock",
+              description =
+                  "Count the days by this host's clock, instead of the time for which the database has run.")
+          boolean trustClock) {
     if ((keep.isEmpty() && days.isEmpty()) || keep.orElse(1) < 1 || days.orElse(1) < 1) {
       throw new StartException("prune needs --keep N or --keep-days DAYS, each at least 1");
     }
+    int count = keep.orElse(1);
     long since = Math.max(0, System.currentTimeMillis() - TimeUnit.DAYS.toMillis(days.orElse(0)));
+    Retention retention =
+        days.map(number ->
+                trustClock
+                    ? new Retention(count, since)
+                    : Retention.ofAge(count, Duration.ofDays(number)))
+            .orElse(Retention.ofCount(count));
     target.run(repository -> {
-      Retention.Pruned pruned =
-          new Retention(keep.orElse(1), since).prune(repository, target.access(), dryRun, !quick);
+      Retention.Pruned pruned = retention.prune(repository, target.access(), dryRun, !quick);
       String verb = dryRun ? "would remove" : "removed";
       pruned.backups().forEach(id -> System.out.println(verb + " backup " + id));
       System.out.println(verb + " " + pruned.objects() + " unused objects");
+      if (days.isPresent() && !trustClock) {
+        warnOfKept(repository, pruned, count, since);
+      }
     });
+  }
+
+  private static void warnOfKept(
+      Repository repository, Retention.Pruned pruned, int count, long sinceMillis)
+      throws IOException {
+    List<String> kept =
+        Manifest.keys(repository).stream()
+            .map(key -> key.substring(Manifest.PREFIX.length()))
+            .filter(id -> !pruned.backups().contains(id))
+            .toList();
+    // The newest of the old backups is the base of the later points.
+    long old = kept.stream().filter(id -> Manifest.millisOf(id) <= sinceMillis).count();
+    long surplus = Math.min(old - 1, kept.size() - count);
+    if (surplus > 0) {
+      System.out.printf(
+          "warning: kept %d backups that this host's clock dates before the period, because the target does not show that the database has run for that long since. Check the clock; --trust-clock removes them%n",
+          surplus);
+    }
   }
 
   private static void requireNone(List<String> findings) throws IOException {

@@ -101,6 +101,7 @@ public final class RestoreCommand implements Runnable {
                   ? ""
                   : "; the last commit is from " + Instant.ofEpochMilli(end.commitMillis())));
       ending.forEach(System.out::println);
+      plan.notes().forEach(System.out::println);
       Stream.concat(reach.inventory().damageAndLosses().stream(), reach.shortfalls().stream())
           .forEach(finding -> System.out.println("warning: " + finding));
       if (deferred) {

@@ -5,6 +5,7 @@ import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.EventReader;
 import io.polarj.engine.api.StoredEvent;
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.clock.ClockHistory;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
@@ -18,6 +19,7 @@ import io.polarj.sql.session.binlog.GtidSet;
 import io.polarj.sql.session.result.ResultSink;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Runs authorized statements about the binary log. Single use. */
 public final class BinlogStatements {
@@ -75,9 +77,15 @@ public final class BinlogStatements {
         || seconds.longValue() == 0) {
       throw SqlError.WRONG_ARGUMENTS.with("PURGE LOGS BEFORE");
     }
+    long micros = TimeUnit.SECONDS.toMicros(seconds.longValue());
+    ClockHistory clock = engine.engine().clockHistory();
+    if (clock.isSkippedByStep(micros)) {
+      throw SqlError.WRONG_ARGUMENTS.with(
+          "PURGE LOGS BEFORE: the primary's clock skipped that time; check the clock, or use PURGE BINARY LOGS TO");
+    }
     binlog.purgeBefore(
         binlog.files().stream()
-            .filter(file -> file.modifiedMillis() / 1000 >= seconds.longValue())
+            .filter(file -> !clock.cameBefore(file.modifiedMillis() * 1000, micros))
             .mapToLong(BinlogFile::number)
             .findFirst()
             .orElse(Long.MAX_VALUE));

@@ -7,6 +7,7 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.platform.clock.ClockHistory;
 import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -22,6 +23,7 @@ import io.polarj.sql.value.type.MySqlTypes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -163,6 +165,7 @@ public final class RecycleProcedures {
         steps.engine().tableFiles().stream()
             .collect(Collectors.toMap(TableFile::table, TableFile::bytes, Long::sum));
     List<BinEntry> entries = visible();
+    ClockHistory clock = steps.engine().clockHistory();
     sink.columns(
         List.of(
             ResultColumn.of("SCHEMA", text),
@@ -182,8 +185,8 @@ public final class RecycleProcedures {
             entry.name(),
             origin.schema(),
             origin.table(),
-            local(origin.time()),
-            local(origin.expiry(retention)),
+            local(origin.time(), clock),
+            local(origin.expiry(retention, clock), clock),
             origin.cause().name().replace('_', ' '),
             String.join(",", entry.partitions()),
             bytes.getOrDefault(entry.storedName(), 0L)
@@ -192,8 +195,10 @@ public final class RecycleProcedures {
     sink.end();
   }
 
-  private LocalDateTime local(Instant time) {
-    return LocalDateTime.ofInstant(time, session.timeZone()).withNano(0);
+  private LocalDateTime local(Instant databaseTime, ClockHistory clock) {
+    long wallMicros = clock.wallMicros(ChronoUnit.MICROS.between(Instant.EPOCH, databaseTime));
+    return LocalDateTime.ofInstant(
+        Instant.ofEpochSecond(wallMicros / 1_000_000), session.timeZone());
   }
 
   private void restore(BinEntry entry, List<String> newName) {
