@@ -80,8 +80,9 @@ class ViewRoundTripTest {
     return true;
   }
 
+  /** A view gives the warnings about its syntax only when it is created. */
   private static List<String> rows(List<String> answer) {
-    return answer.subList(1, answer.size());
+    return answer.stream().skip(1).filter(line -> !line.matches("warning (1287|1681):.*")).toList();
   }
 
   private static List<String> run(Answers client, String sql) throws SQLException {
