@@ -155,7 +155,7 @@ final class LossProceduresTest {
     void loseZoneAndHost() throws Exception {
       IntStream.rangeClosed(1, 3).forEach(id -> host(id).lose());
       rebuildStore(1, 3);
-      awaitNextStep("`polarj ctl recover --yes`");
+      awaitNextStep("next: run `polarj ctl recover --yes`");
       assertThat(tool("ctl merge-survivors").err()).contains("first run `polarj ctl recover");
       follow("ctl recover --yes");
       follow("ctl merge-survivors");

@@ -248,6 +248,22 @@ class LogModeTest {
   }
 
   @Test
+  void aLostGrantIsRebuiltFromThreeLogNodes() {
+    createWithLossTimeout(Duration.ofSeconds(1));
+    insert(5);
+    engine.abandon();
+    cluster.zone("a").forEach(LogCluster.Host::stop);
+    cluster.zone("b").getFirst().stop();
+    Member spare = cluster.addLogNode("b").member();
+    cluster.forgetGrant();
+
+    restart();
+
+    assertThat(cluster.grant().orElseThrow().layout().logNodes()).contains(spare);
+    assertThat(verifiedRows(engine)).isEqualTo(rows);
+  }
+
+  @Test
   void theVolumeAloneIsRefused() {
     create();
     engine.close();
