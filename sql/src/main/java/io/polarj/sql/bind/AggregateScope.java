@@ -7,6 +7,7 @@ import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.aggregate.MySqlAggregate;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.parse.ast.WindowCall;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
@@ -202,7 +203,7 @@ final class AggregateScope implements ExpressionBinder.Hook {
               ? List.of(rex.coerce(arguments.getFirst(), MySqlTypes.columnType(type)))
               : arguments;
       case "BIT_AND", "BIT_OR", "BIT_XOR" ->
-          isTimestamp(arguments.getFirst())
+          isTimestamp(arguments.getFirst()) || Coercion.isHexLiteral(arguments.getFirst())
               ? List.of(rex.cast(arguments.getFirst(), MySqlTypes.BIGINT))
               : arguments;
       case "STDDEV_POP", "STDDEV_SAMP", "VAR_POP", "VAR_SAMP" ->

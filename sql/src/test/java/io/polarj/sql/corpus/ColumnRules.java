@@ -76,7 +76,7 @@ final class ColumnRules {
   private static final String CHOICES = "(COALESCE|IF|GREATEST|UNION of).*";
   private static final String COUNTED = "(LEFT|RIGHT|SUBSTRING|[LR]PAD|REPEAT|SPACE|SHA2)\\(\\)";
   private static final String ODD_CONSTANT =
-      "2\\.50|2e0|'abc'|x'03'|TRUE|'2024|18446744073709551615";
+      "-15|2\\.50|2e0|'abc'|x'03'|TRUE|NULL|'2024|18446744073709551615";
   private static final String A_TIME = "c_date|c_time|'2024";
   private static final String READ_TIMES =
       "(ADDTIME|SUBTIME|TIME|TIMEDIFF|TIMESTAMP|TIME_FORMAT|TIME_TO_SEC|HOUR|MINUTE|SECOND|MICROSECOND|EXTRACT|DATE_SUB)\\(\\)|CAST.*(TIME|YEAR).*";
@@ -97,7 +97,7 @@ final class ColumnRules {
           new Exemption("JSON_VALUE\\(\\)", "'abc'", ERROR),
           // "Estimates"
           new Exemption("(WEIGHT_STRING|GTID_SUBTRACT|VERSION)\\(\\)", "", SIZE, NAME),
-          new Exemption("INSERT\\(\\)", ", -?\\d+\\)", SIZE),
+          new Exemption("INSERT\\(\\)", ", -?[\\d.]+\\)", SIZE),
           new Exemption("(AVG|SUM)\\(.*", "c_decimal_65|c_bit_64", SIZE),
           // "Choices"
           new Exemption(CHOICES, "c_tinyint.*c_year|c_year.*c_tinyint", Aspect.values()),

@@ -107,7 +107,8 @@ class ColumnsOnMysqlTest {
       for (Form form : Form.all(comparison::mysqlParses)) {
         assertThat(form.items()).as("Form needs a written call of %s", form.name()).isNotEmpty();
         List<Pair> pairs = comparison.run(form, selection.apply(form, number++));
-        if (complete && pairs.isEmpty()) {
+        // MySQL has that function only after INSTALL COMPONENT.
+        if (complete && pairs.isEmpty() && !form.name().startsWith("MYSQL_QUERY_ATTRIBUTE")) {
           wrong.add("MySQL accepts no item of " + form.name());
         }
         pairs.stream()

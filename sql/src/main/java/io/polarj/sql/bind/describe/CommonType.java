@@ -34,7 +34,7 @@ record CommonType(List<ReportedType> types) {
       return ReportedType.temporal(common.only(first) ? first : Code.DATETIME, common.decimals());
     }
     if (common.only(Code.GEOMETRY)) {
-      return ReportedType.number(Code.GEOMETRY, StringLengths.UNBOUNDED, 0, false);
+      return ReportedType.number(Code.GEOMETRY, StringLengths.UNBOUNDED, FLOATING_SCALE, false);
     }
     return common.only(Code.JSON) ? common.types.getFirst() : common.string(collation);
   }

@@ -33,7 +33,7 @@ final class NumberSizes {
       case "DIV" -> integerQuotient(operand(call, 0), operand(call, 1));
       case "ABS" -> absolute(call);
       case "CEIL", "CEILING", "FLOOR" -> rounded(call, 1);
-      case "ROUND" -> rounded(call, dropsDigits(call) ? 1 : 0);
+      case "ROUND" -> rounded(call, mayCarry(call) ? 1 : 0);
       case "TRUNCATE" -> rounded(call, 0);
       case "SUM" -> sized(call, operand(call, 0).digits() + SUM_DIGITS, false);
       case "AVG" -> average(call, operand(call, 0));
@@ -178,9 +178,10 @@ final class NumberSizes {
     return sized(call, operand.digits(), operand.unsigned()).withSign(operand.unsigned());
   }
 
-  private static boolean dropsDigits(Call round) {
+  private static boolean mayCarry(Call round) {
     Long decimals = round.integer(1);
-    return (decimals == null ? round.values().scale() : decimals) < round.first().decimals();
+    long kept = decimals == null ? round.values().scale() : decimals;
+    return kept <= 0 || kept < round.first().decimals();
   }
 
   /** {@code carry} is 1 if rounding can add a digit before the point. */

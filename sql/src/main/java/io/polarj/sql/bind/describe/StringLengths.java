@@ -30,7 +30,8 @@ final class StringLengths {
           "+",
           "-" ->
           call.unrefined().with(Code.CHAR);
-      case "BIT_AND", "BIT_OR", "BIT_XOR" -> call.string(call.length(0) + 1).asStored();
+      case "BIT_AND", "BIT_OR", "BIT_XOR" ->
+          call.string(call.length(0) + 1).asStored().withSign(true);
       default -> {
         long length = length(call);
         yield length < 0 ? call.unrefined() : call.string(length);
