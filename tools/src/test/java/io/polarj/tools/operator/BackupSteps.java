@@ -43,7 +43,7 @@ final class BackupSteps {
               BACKUPS,
               4,
               BackupSteps::prune,
-              "backup prune --from --keep --keep-days --dry-run --quick"),
+              "backup prune --from --keep --keep-days --trust-clock --dry-run --quick"),
           Step.of(BACKUPS, 5, BackupSteps::restore, RESTORE),
           Step.of(BACKUPS, 2, BackupSteps::rotateKey, "key rotate"),
           Step.of(BACKUPS, 1, BackupSteps::logOutcome, "POST /v1/history/backups"),
@@ -140,6 +140,7 @@ final class BackupSteps {
     boolean byAge = estate.oneIn(6);
     call.option("--from", target)
         .option(byAge ? "--keep-days" : "--keep", keep)
+        .flag("--trust-clock", byAge && estate.oneIn(2))
         .flag("--dry-run", dryRun)
         .flag("--quick", estate.oneIn(2));
     if (call.run(estate.any(estate.sites)) && !dryRun && !byAge) {
