@@ -497,7 +497,7 @@ CREATE TABLE grid (srid INT PRIMARY KEY, lon DOUBLE, lat DOUBLE);
 = rows 0
 INSERT INTO grid VALUES (27700, -0.12, 51.5), (28992, 4.9, 52.4), (31467, 9.2, 48.8), (2056, 8.5, 47.4), (26918, -74, 40.7),
     (2048, 18.4, -33.9), (27200, 174.8, -41.3), (5880, -47.9, -15.8), (6247, -74.1, 4.6), (3068, 13.4, 52.5), (3078, -85, 44);
-= rows 12
+= rows 11
 SELECT srid, ROUND(ST_X(p)) x, ROUND(ST_Y(p)) y, ROUND(ST_Latitude(ST_Transform(p, 4326)), 5) lat
     FROM (SELECT srid, ST_Transform(ST_SRID(POINT(lon, lat), 4326), srid) p FROM grid) t ORDER BY srid;
 = srid | x | y | lat
