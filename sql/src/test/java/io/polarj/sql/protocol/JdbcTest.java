@@ -353,8 +353,8 @@ class JdbcTest {
     try (Connection connection = connect(driver, "");
         Statement statement = connection.createStatement()) {
       statement.execute("DROP TABLE IF EXISTS nosuch");
-      assertThat((Throwable) statement.getWarnings()).isNotNull();
-      assertThat(statement.getWarnings().getErrorCode()).isEqualTo(1051);
+      assertThat((Throwable) statement.getWarnings())
+          .hasFieldOrPropertyWithValue("errorCode", 1051);
       statement.execute("SELECT 1");
       assertThat((Throwable) statement.getWarnings()).isNull();
     }
