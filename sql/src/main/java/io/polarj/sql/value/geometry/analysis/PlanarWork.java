@@ -69,7 +69,7 @@ final class PlanarWork {
     }
     PlanarWork work = new PlanarWork();
     boolean firstIsLarger = first.size() >= second.size();
-    work.compareEdges(firstIsLarger ? first : second, firstIsLarger ? second : first, MAX, budget);
+    work.requireEdges(firstIsLarger ? first : second, firstIsLarger ? second : first, budget);
     work.locate(second, first, budget);
     if (indexesBoth) {
       work.locate(first, second, budget);
@@ -101,7 +101,7 @@ final class PlanarWork {
   /** The cost of intersecting a shape with itself. */
   static Cost measure(PlanarIndex shape, Budget budget) {
     PlanarWork work = new PlanarWork();
-    work.compareEdges(shape, shape, MAX, budget);
+    work.requireEdges(shape, shape, budget);
     if (Geometries.type(shape.geometry(budget)) == GeometryType.GEOMCOLLECTION) {
       work.locate(shape, shape, budget);
     }
@@ -136,6 +136,11 @@ final class PlanarWork {
 
   private Cost cost() {
     return new Cost(comparisons, crossings);
+  }
+
+  private void requireEdges(PlanarIndex a, PlanarIndex b, Budget budget) {
+    compareEdges(a, b, MAX, budget);
+    require(cost());
   }
 
   /** Returns false as soon as the cost exceeds the limit. */
