@@ -24,6 +24,15 @@ public interface ColumnScan {
 
   /** Counts the arrays of one part. What is still reserved after the read is the caller's. */
   interface Memory {
+    Memory UNCOUNTED =
+        new Memory() {
+          @Override
+          public void reserve(long bytes) {}
+
+          @Override
+          public void release(long bytes) {}
+        };
+
     /** Precedes an allocation, and refuses it by throwing. It must not block. */
     void reserve(long bytes);
 
@@ -34,6 +43,11 @@ public interface ColumnScan {
   interface Part {
     /** Throws {@code NotSupported} if the values are too long, or a number has no 64-bit form. */
     Rows read(Pruning pruning, Memory memory);
+
+    /** Reads without counting the memory. */
+    default Rows read(Pruning pruning) {
+      return read(pruning, Memory.UNCOUNTED);
+    }
   }
 
   record Rows(int count, List<ColumnValues> columns) {}
