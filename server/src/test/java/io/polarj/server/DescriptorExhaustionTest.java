@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.Settings;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -18,10 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,10 +43,35 @@ final class DescriptorExhaustionTest {
   /** An interval of 10 s has 100 pauses, and a pause may follow a few failures. */
   private static final long MAX_FAILURES = 300;
 
+  private static final String CLASS_PATH = "java.class.path";
+
+  private final String classPath = System.getProperty(CLASS_PATH);
+
   @TempDir Path data;
+
+  /**
+   * An installation loads its classes from jars that it has open. A class in a directory needs a
+   * descriptor, and the JVM would remember the failure to load it.
+   */
+  @BeforeEach
+  void startClustersFromJars(@TempDir Path lib) {
+    List<String> jars = new ArrayList<>();
+    for (String entry : classPath.split(File.pathSeparator, -1)) {
+      if (entry.isEmpty() || !Files.isDirectory(Path.of(entry))) {
+        jars.add(entry);
+      } else {
+        jars.add(lib.resolve(jars.size() + ".jar").toString());
+        ToolProvider jar = ToolProvider.findFirst("jar").orElseThrow();
+        assertThat(jar.run(System.out, System.err, "-c0f", jars.getLast(), "-C", entry, "."))
+            .isZero();
+      }
+    }
+    System.setProperty(CLASS_PATH, String.join(File.pathSeparator, jars));
+  }
 
   @AfterEach
   void stop() {
+    System.setProperty(CLASS_PATH, classPath);
     Tool.run(new String[] {"down"}, "--data", data.toString());
   }
 
