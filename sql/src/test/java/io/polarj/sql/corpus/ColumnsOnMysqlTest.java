@@ -185,7 +185,7 @@ class ColumnsOnMysqlTest {
       found.add("only MySQL prepares and runs it");
       return;
     }
-    // MySQL describes a result anew once it has chosen a plan. Either description will do.
+    // MySQL describes a result again once it has chosen a plan. Either description will do.
     List<Column> planned = results.isEmpty() ? List.of() : results.getFirst();
     if (announced != null && actual.announced() != null) {
       compare("prepared", announced, planned, actual.announced(), rules::agree, found);

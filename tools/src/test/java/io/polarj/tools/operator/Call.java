@@ -162,7 +162,7 @@ final class Call {
     }
   }
 
-  /** Builds only the innermost command class, because picocli inspects it anew each time. */
+  /** Builds only the innermost command class, because picocli inspects it again each time. */
   private void execute(Path data, BranchLauncher launcher) {
     List<String> line = new ArrayList<>(List.of(Step.name(form).split(" ")));
     CommandLine found = PROGRAM;
