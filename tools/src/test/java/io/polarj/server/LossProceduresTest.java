@@ -1,5 +1,6 @@
 package io.polarj.server;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.disk.Directories;
@@ -50,6 +51,9 @@ final class LossProceduresTest {
     public void run(Path root) throws Exception {
       Operation cluster = new Operation(root, 6, "");
       cluster.loseZoneAndHost();
+      cluster.host(1).start();
+      assertThatThrownBy(cluster.host(1)::awaitReady)
+          .hasMessageContaining("a store that was rebuilt without this host");
       cluster.returnHosts(1, 2, 3);
 
       // CTRL_STORE.md, "Bring the lost hosts back".

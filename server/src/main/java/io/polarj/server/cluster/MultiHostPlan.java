@@ -119,5 +119,6 @@ record MultiHostPlan(Path data, ClusterIdentity cluster, Settings settings, Port
       Ports.checkFree(cluster.bindHost(), cluster.relayPort(), remedy);
       Ports.checkFree(cluster.bindHost(), LinkSockets.port(cluster.announcer()), remedy);
     }
+    new SupersededStore(data, cluster, settings).check();
   }
 }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public record CtrlStoreChoice(Path data, ClusterIdentity cluster, Settings settings) {
   private static final Logger LOG = LoggerFactory.getLogger(CtrlStoreChoice.class);
 
-  Path builtInDirectory() {
+  public Path builtInDirectory() {
     return data.resolve("polarctrl-store");
   }
 
@@ -110,7 +110,7 @@ public record CtrlStoreChoice(Path data, ClusterIdentity cluster, Settings setti
     return h2;
   }
 
-  private boolean builtInHoldsState() {
+  public boolean builtInHoldsState() {
     try {
       return ReplicatedStore.holdsState(builtInDirectory());
     } catch (IOException e) {
