@@ -6,7 +6,7 @@ package io.polarj.polarctrl.view;
  * @param state TAKING, READY, RESTORING or DELETING
  * @param chunks the number of chunks in the current operation, or 0 when it is READY
  * @param chunksLeft the number of those that have not completed it
- * @param clones the names of its clones, separated by commas
+ * @param clones the names of its clones, in single quotes and separated by commas
  */
 public record SnapshotView(
     String volume,

@@ -104,9 +104,14 @@ public final class VolumeAdmin implements AutoCloseable {
   }
 
   /** Deletes the snapshots with a matching label that have no clone. */
-  public synchronized void deleteSnapshots(Predicate<String> label) {
+  public void deleteSnapshots(Predicate<String> label) {
+    deleteSnapshotsIf(snapshot -> label.test(snapshot.name()));
+  }
+
+  /** Deletes the matching snapshots that have no clone. */
+  public synchronized void deleteSnapshotsIf(Predicate<SnapshotView> unwanted) {
     for (SnapshotView snapshot : snapshots()) {
-      if (label.test(snapshot.name())
+      if (unwanted.test(snapshot)
           && snapshot.clones().isEmpty()
           && !snapshot.state().equals("DELETING")) {
         change(SNAPSHOTS + "/" + snapshot.number() + "/delete", Map.of());

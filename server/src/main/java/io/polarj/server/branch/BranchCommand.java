@@ -1,5 +1,7 @@
 package io.polarj.server.branch;
 
+import io.polarj.polarctrl.view.SnapshotView;
+import java.util.function.IntPredicate;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.admin.VolumeAdmin;
@@ -98,15 +100,17 @@ public final class BranchCommand {
 
   /** After a failure, removes only its own clone: another host may have taken the name first. */
   private void cloneAndLaunch(Branch branch, int port, VolumeAdmin admin) throws IOException {
+    List<Integer> earlier = admin.snapshots().stream().map(SnapshotView::number).toList();
     int snapshot = 0;
     try {
       snapshot = admin.takeSnapshot(branch.volume()).number();
+      branch.recordSnapshot(snapshot);
       admin.cloneSnapshot(snapshot, branch.volume());
       admin.degradation().ifPresent(System.err::println);
       launch(branch, port);
     } catch (IOException | StartException e) {
       int own = snapshot;
-      try (Closeable _ = () -> remove(branch, admin, admin.hasClone(own))) {
+      try (Closeable _ = () -> remove(branch, admin, admin.hasClone(own), number -> !earlier.contains(number))) {
         throw e;
       }
     }
@@ -141,11 +145,16 @@ public final class BranchCommand {
   private static List<Branch> onOtherHosts(Path data) {
     try (VolumeAdmin admin = new VolumeAdmin(data)) {
       return admin.snapshots().stream()
-          .filter(snapshot -> !snapshot.clones().isEmpty())
+          .filter(BranchCommand::hasBranch)
           .flatMap(snapshot -> Branch.ofVolume(data, snapshot.name()).stream())
           .filter(branch -> Files.notExists(branch.directory()))
           .toList();
     }
+  }
+
+  /** A branch's volume has the name of its snapshot's label. */
+  private static boolean hasBranch(SnapshotView snapshot) {
+    return snapshot.clones().contains("'" + snapshot.name() + "'");
   }
 
   @Command(
@@ -183,10 +192,23 @@ public final class BranchCommand {
                 .formatted(branch.name()));
       }
       try (VolumeAdmin admin = new VolumeAdmin(branch.data())) {
-        remove(branch, admin, true);
+        remove(branch, admin, true, ownSnapshot(branch, admin));
       }
       System.out.println("deleted branch " + branch.name());
     });
+  }
+
+  /** An operator can give another snapshot the same label, so the label is the last resort. */
+  private static IntPredicate ownSnapshot(Branch branch, VolumeAdmin admin) throws IOException {
+    Optional<Integer> own =
+        branch
+            .snapshot()
+            .or(() ->
+                admin.snapshots().stream()
+                    .filter(each -> each.name().equals(branch.volume()) && hasBranch(each))
+                    .map(SnapshotView::number)
+                    .findAny());
+    return number -> own.isEmpty() || own.get() == number;
   }
 
   @Command(name = "serve", hidden = true)
@@ -207,12 +229,12 @@ public final class BranchCommand {
   }
 
   /** Removes the directory last, so that an interrupted deletion can be repeated. */
-  private void remove(Branch branch, VolumeAdmin admin, boolean withVolume) throws IOException {
+  private void remove(Branch branch, VolumeAdmin admin, boolean withVolume, IntPredicate own) throws IOException {
     launcher.kill(branch);
     if (withVolume) {
       admin.deleteVolume(branch.volume());
     }
-    admin.deleteSnapshots(branch.volume()::equals);
+    admin.deleteSnapshotsIf(each -> each.name().equals(branch.volume()) && own.test(each.number()));
     if (Files.exists(branch.directory())) {
       Directories.delete(branch.directory());
     }

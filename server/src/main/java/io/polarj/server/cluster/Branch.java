@@ -68,12 +68,29 @@ public record Branch(Path data, String name) {
 
   /** The SQL port. It is recorded once the clone is ready, so an incomplete branch has none. */
   public Optional<Integer> port() throws IOException {
+    return readNumber(portFile());
+  }
+
+  /** The snapshot that was taken for this branch. Releases up to 0.5 did not record it. */
+  public Optional<Integer> snapshot() throws IOException {
+    return readNumber(snapshotFile());
+  }
+
+  public void recordSnapshot(int number) throws IOException {
+    PrivateFiles.write(snapshotFile(), number + "\n");
+  }
+
+  private Path snapshotFile() {
+    return directory().resolve("snapshot");
+  }
+
+  private static Optional<Integer> readNumber(Path file) throws IOException {
     try {
-      return Optional.of(Integer.valueOf(Files.readString(portFile()).strip()));
+      return Optional.of(Integer.valueOf(Files.readString(file).strip()));
     } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (NumberFormatException e) {
-      throw new IOException(portFile() + " must hold a port number", e);
+      throw new IOException("%s must hold a %s number".formatted(file, file.getFileName()), e);
     }
   }
 

@@ -134,7 +134,7 @@ final class CtlSnapshot {
 
     @Override
     int run(CtlClient ctrl, CtlScreen screen) {
-      post(ctrl, "clone", Map.of("name", name));
+      create(ctrl, name, () -> post(ctrl, "clone", Map.of("name", name)));
       screen.watch(
           () -> find(ctrl, name),
           CtlViews::volumes,

@@ -64,6 +64,15 @@ final class CtlVolume {
       }
     }
 
+    /** PolarCtrl accepts a repeated creation, so that an interrupted command can wait again. */
+    static void create(CtlClient ctrl, String name, Runnable request) {
+      boolean existed = !find(ctrl, name).isEmpty();
+      request.run();
+      if (existed) {
+        System.err.printf("warning: volume '%s' existed already, and keeps its data%n", name);
+      }
+    }
+
     /** Returns an array with the named volume, or an empty array. */
     static JsonNode find(CtlClient ctrl, String name) {
       for (JsonNode found : ctrl.get("/v1/volumes")) {
@@ -107,7 +116,7 @@ final class CtlVolume {
       long chunk = chunkSize == null ? ChunkSize.of(size) : chunkSize;
       Map<String, Object> wanted =
           Map.of("name", volume, "sizeBytes", size, "chunkBytes", chunk, "replicas", replicas);
-      ctrl.post("/v1/volumes", wanted);
+      create(ctrl, volume, () -> ctrl.post("/v1/volumes", wanted));
       awaitSize(ctrl, screen);
       return 0;
     }

@@ -59,6 +59,25 @@ final class OracleTest {
   }
 
   @Test
+  void aBranchIsDeletedWithoutOtherSnapshotsOfItsLabel() throws Exception {
+    try (Workspace workspace = new Workspace();
+        Estate estate =
+            new Estate(
+                workspace.newDirectory(),
+                workspace.lane(0),
+                Estate.Variant.PLAIN,
+                new SplittableRandom(1))) {
+      Site site = estate.found();
+      Call snapshot = call.then("ctl snapshot create --name").subject("db").option("--name", "branch-a");
+      snapshot.require(site);
+      BranchSteps.create(call.then("branch create --port"), site, "a");
+      snapshot.require(site);
+      call.then("branch delete").subject("a").require(site);
+      assertThat(site.snapshots("db")).map(each -> each.path("number").asInt()).containsExactly(1, 3);
+    }
+  }
+
+  @Test
   void changesThatTheOperatorDidNotOrderAreFound() throws Exception {
     try (Workspace workspace = new Workspace();
         Estate estate =

@@ -18,6 +18,9 @@ final class VolumeSteps {
   /** Commands give the last two names to volumes of their own. */
   private static final List<String> NAMES = List.of("x", "y", "z", "branch-b", "check-2");
 
+  /** Branches label their snapshots in the same way. */
+  private static final List<String> LABELS = List.of("manual", "branch-a", "branch-b");
+
   static final List<Step> STEPS =
       List.of(
           Step.of(
@@ -169,7 +172,8 @@ final class VolumeSteps {
     } else {
       mostlyWithoutWaiting(estate, call).subject(volume.name);
     }
-    if (call.option("--name", "manual").field("name", "manual").run(site)) {
+    String label = estate.any(LABELS);
+    if (call.option("--name", label).field("name", label).run(site)) {
       site.settle(volume.name);
       volume.snapshots.put(
           site.snapshots(volume.name).getLast().path("number").asInt(), site.snapshotOf(volume));
