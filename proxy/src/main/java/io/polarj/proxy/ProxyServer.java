@@ -79,7 +79,7 @@ public final class ProxyServer implements AutoCloseable {
             tls,
             new Backends(primaryWait, reportReplicas),
             this::nextConnectionId,
-            new MemoryPool(MemoryPool.HEAP.limitBytes()));
+            MemoryPool.ofProcess());
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
     group =
         new MultiThreadIoEventLoopGroup(

@@ -1,7 +1,7 @@
 package io.polarj.server;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.disk.Directories;
 import io.polarj.server.admin.CtlClient;

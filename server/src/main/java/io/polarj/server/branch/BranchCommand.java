@@ -1,9 +1,8 @@
 package io.polarj.server.branch;
 
-import io.polarj.polarctrl.view.SnapshotView;
-import java.util.function.IntPredicate;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.Branch;
 import io.polarj.server.cluster.BranchLauncher;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,7 +110,8 @@ public final class BranchCommand {
       launch(branch, port);
     } catch (IOException | StartException e) {
       int own = snapshot;
-      try (Closeable _ = () -> remove(branch, admin, admin.hasClone(own), number -> !earlier.contains(number))) {
+      try (Closeable _ =
+          () -> remove(branch, admin, admin.hasClone(own), number -> !earlier.contains(number))) {
         throw e;
       }
     }
@@ -229,7 +230,8 @@ public final class BranchCommand {
   }
 
   /** Removes the directory last, so that an interrupted deletion can be repeated. */
-  private void remove(Branch branch, VolumeAdmin admin, boolean withVolume, IntPredicate own) throws IOException {
+  private void remove(Branch branch, VolumeAdmin admin, boolean withVolume, IntPredicate own)
+      throws IOException {
     launcher.kill(branch);
     if (withVolume) {
       admin.deleteVolume(branch.volume());

@@ -1,6 +1,5 @@
 package io.polarj.server.cluster;
 
-import io.polarj.server.security.AdminPort;
 import io.polarj.polarctrl.view.StoreView;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.admin.StorageAdmin;
@@ -9,6 +8,7 @@ import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.CtrlStoreChoice;
+import io.polarj.server.security.AdminPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -120,8 +120,12 @@ public final class ConnectionMemory implements AutoCloseable {
 
   /** The error for a request that {@link #tryTake} has refused. */
   public synchronized SqlException refusal(long bytes) {
-    return exceedsOwnLimit(bytes)
-        ? SqlError.CONNECTION_MEMORY_LIMIT.with(connectionLimit.getAsLong(), usedBytes, bytes)
+    if (exceedsOwnLimit(bytes)) {
+      return SqlError.CONNECTION_MEMORY_LIMIT.with(connectionLimit.getAsLong(), usedBytes, bytes);
+    }
+    return pool.isHeapFull()
+        ? SqlError.HEAP_FULL.with(
+            "so this connection gets no more memory. Release variables, statements or locks, retry")
         : SqlError.GLOBAL_CONNECTION_MEMORY_LIMIT.with(poolLimit(), usedBytes, bytes);
   }
 

@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
  * while the guard's thread collects it, as a whole if a young collection is not enough. If the live
  * data is near the limit too, that thread cancels {@link Suspect}s until it is not. If none is
  * left, new heavy statements are refused. Light statements never wait, and are never cancelled.
+ * They can still fill a session with more than the pool's estimate, so those of a connection that
+ * holds much also sample the heap, and the pool shrinks while the heap {@link #isFull}.
  *
  * <p>The collector's own reports would not do. After a young collection they include old garbage,
  * and the serial collector can go from 70% to an OutOfMemoryError without one.
@@ -65,8 +67,8 @@ public final class HeapGuard {
 
   private volatile boolean relieving;
   private volatile boolean disabled;
+  private volatile boolean full;
   private boolean watching;
-  private boolean full;
   private long retryNanos;
   private long collections;
   private long cancellations;
@@ -108,12 +110,9 @@ public final class HeapGuard {
 
   /** Watches a statement that has become heavy, and interrupts it if the heap is full. */
   synchronized void admit(StatementHeap statement) {
-    full &= heap.usedBytes() >= LIMIT_PERCENT * percentBytes;
-    if (full && clock.nanoTime() - retryNanos >= 0) {
-      beginRelief();
-    }
+    retryIfFull();
     awaitRelief(statement.owner());
-    full &= heap.usedBytes() >= LIMIT_PERCENT * percentBytes;
+    full = isFull();
     if (statements.add(statement)) {
       statement.becomeHeavy(heap.usedBytes());
       if (full) {
@@ -121,6 +120,30 @@ public final class HeapGuard {
         statement.interrupt(StatementHeap.Verdict.REFUSED);
       }
       startWatching();
+    }
+  }
+
+  /** Whether the last collection found the heap nearly full, and it still is. Takes no lock. */
+  boolean isFull() {
+    return full && heap.usedBytes() >= LIMIT_PERCENT * percentBytes;
+  }
+
+  private void retryIfFull() {
+    full = isFull();
+    if (full && clock.nanoTime() - retryNanos >= 0) {
+      beginRelief();
+    }
+  }
+
+  /** Keeps {@link #isFull} current while no heavy statement runs. It does not wait. */
+  void refresh() {
+    if (!relieving && (full || heap.usedBytes() >= COLLECT_PERCENT * percentBytes)) {
+      synchronized (this) {
+        retryIfFull();
+        if (!full && heap.usedBytes() >= COLLECT_PERCENT * percentBytes) {
+          beginRelief();
+        }
+      }
     }
   }
 

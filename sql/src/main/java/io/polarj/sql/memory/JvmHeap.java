@@ -1,5 +1,6 @@
 package io.polarj.sql.memory;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -29,6 +30,14 @@ final class JvmHeap implements Heap {
       }
     }
     return max;
+  }
+
+  /** The size of G1's regions, or 0 with another collector. */
+  static long regionBytes() {
+    return Long.parseLong(
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+            .getVMOption("G1HeapRegionSize")
+            .getValue());
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.polarj.sql.memory;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,12 +11,13 @@ import org.jspecify.annotations.NullMarked;
  * <p>Buffers that can spill compete for half of the limit, and any other request may fill three
  * quarters. The next eighth is open to connections that hold little, and the last one only to users
  * whose connections together hold little. A greedy connection therefore cannot starve the others of
- * its user, and a user with any number of greedy connections cannot starve other users.
+ * its user, and a user with any number of greedy connections cannot starve other users. While the
+ * heap is full although the pool is not, only those last two eighths are open.
  */
 @NullMarked
 public final class MemoryPool {
   /** The database nodes of one process share it. */
-  public static final MemoryPool HEAP = new MemoryPool(limitBeside(0));
+  public static final MemoryPool HEAP = ofProcess();
 
   /** "Little" is the limit divided by these numbers. */
   private static final int MODEST_CONNECTION_DIVISOR = 512;
@@ -23,11 +25,26 @@ public final class MemoryPool {
   private static final int MODEST_USER_DIVISOR = 16;
 
   private final long limitBytes;
+  private final BooleanSupplier heapFull;
   private final Map<String, Long> bytesByUser = new HashMap<>();
   private long usedBytes;
 
   public MemoryPool(long limitBytes) {
+    this(limitBytes, () -> false);
+  }
+
+  MemoryPool(long limitBytes, BooleanSupplier heapFull) {
     this.limitBytes = limitBytes;
+    this.heapFull = heapFull;
+  }
+
+  /** A new pool with two thirds of this process's heap, which shrinks when the heap is full. */
+  public static MemoryPool ofProcess() {
+    return new MemoryPool(limitBeside(0), HeapGuard.PROCESS::isFull);
+  }
+
+  boolean isHeapFull() {
+    return heapFull.getAsBoolean();
   }
 
   /** Two thirds of the heap that remains beside that many bytes of other data. */
@@ -47,9 +64,10 @@ public final class MemoryPool {
   synchronized boolean tryTake(String user, long bytes, long connectionBytes, long limit) {
     long userBytes = bytesByUser.getOrDefault(user, 0L) + bytes;
     boolean modest = connectionBytes <= limit / MODEST_CONNECTION_DIVISOR;
-    int sixteenths =
-        userBytes <= limit / MODEST_USER_DIVISOR ? (modest ? 16 : 15) : (modest ? 14 : 12);
-    return takeWithin(user, bytes, limit / 16 * sixteenths);
+    boolean modestUser = userBytes <= limit / MODEST_USER_DIVISOR;
+    int sixteenths = modestUser ? (modest ? 16 : 15) : (modest ? 14 : 12);
+    return (modest || modestUser || !isHeapFull())
+        && takeWithin(user, bytes, limit / 16 * sixteenths);
   }
 
   /**
@@ -57,7 +75,7 @@ public final class MemoryPool {
    * than what remains. The first buffer therefore leaves half for later ones.
    */
   synchronized boolean tryTakeSpillable(String user, long bytes, long bufferBytes, long limit) {
-    return takeWithin(user, bytes, limit / 2 - bufferBytes);
+    return !isHeapFull() && takeWithin(user, bytes, limit / 2 - bufferBytes);
   }
 
   private boolean takeWithin(String user, long bytes, long ceiling) {

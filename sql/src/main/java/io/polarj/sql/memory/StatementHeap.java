@@ -64,6 +64,9 @@ public final class StatementHeap {
   public void begin() {
     guard.skipAllocations();
     allocatedBytes.setPlain(0);
+    if (guard.isHeavy(counted.usedBytes())) {
+      guard.refresh();
+    }
   }
 
   /** Waits while the guard relieves the heap, and throws if that interrupts this statement. */

@@ -158,6 +158,29 @@ final class HeapGuardTest implements Heap, Clock {
   }
 
   @Test
+  void lightStatementsCannotFillTheHeapWithUnderestimatedState() {
+    MemoryPool pool = new MemoryPool(66 * PERCENT, guard::isFull);
+    ConnectionMemory greedy = new ConnectionMemory(pool);
+    greedy.user("greedy@%");
+    Statement owner = new Statement();
+    StatementHeap statements = new StatementHeap(guard, greedy, owner);
+    while (greedy.tryTake(PERCENT / 8)) {
+      live.addAndGet(PERCENT / 2);
+      statements.begin();
+      guard.awaitRelief(owner);
+    }
+    assertThat(live.get()).isEqualTo(92 * PERCENT);
+    assertThat(greedy.refusal(1).code()).isEqualTo(1041);
+    assertThat(new ConnectionMemory(pool).tryTake(PERCENT)).as("another user").isTrue();
+
+    garbage.set(live.getAndSet(0));
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+    statements.begin();
+    guard.awaitRelief(owner);
+    assertThat(greedy.tryTake(PERCENT)).isTrue();
+  }
+
+  @Test
   void countedMemoryMakesNoSuspect() {
     Statement holder = new Statement().keep(30);
     Statement sort = new Statement().keep(1);

@@ -68,12 +68,15 @@ final class OracleTest {
                 Estate.Variant.PLAIN,
                 new SplittableRandom(1))) {
       Site site = estate.found();
-      Call snapshot = call.then("ctl snapshot create --name").subject("db").option("--name", "branch-a");
+      Call snapshot =
+          call.then("ctl snapshot create --name").subject("db").option("--name", "branch-a");
       snapshot.require(site);
       BranchSteps.create(call.then("branch create --port"), site, "a");
       snapshot.require(site);
       call.then("branch delete").subject("a").require(site);
-      assertThat(site.snapshots("db")).map(each -> each.path("number").asInt()).containsExactly(1, 3);
+      assertThat(site.snapshots("db"))
+          .map(each -> each.path("number").asInt())
+          .containsExactly(1, 3);
     }
   }
 
