@@ -10,6 +10,7 @@ import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.value.geometry.analysis.LineSimilarity;
 import io.polarj.sql.value.geometry.analysis.Shape;
 import io.polarj.sql.value.geometry.analysis.Space;
+import io.polarj.sql.value.geometry.analysis.UnitSphere;
 import io.polarj.sql.value.geometry.srs.ReferenceSystem;
 import io.polarj.sql.value.geometry.srs.ReferenceSystems;
 import io.polarj.sql.value.geometry.srs.Units;
@@ -91,23 +92,17 @@ final class MeasureFunctions {
       return space.distance(a, b);
     }
     if (first instanceof MultiPoint && second instanceof MultiPoint) {
-      return LineSimilarity.hausdorff(space, vertices(a), vertices(b));
+      return LineSimilarity.hausdorff(space, vertices(a), List.<Coordinate[]>of(vertices(b)));
     }
     if (!isLinear(first) || !isLinear(second)) {
       throw call.notImplemented(a, b);
     }
     // MySQL takes the largest distance over all pairs of lines, and starts from a single line.
     boolean swaps = first instanceof MultiLineString && second instanceof LineString;
-    double largest = 0;
-    for (Geometry from : (swaps ? b : a).parts()) {
-      for (Geometry to : (swaps ? a : b).parts()) {
-        largest =
-            Math.max(
-                largest,
-                LineSimilarity.hausdorff(space, from.getCoordinates(), to.getCoordinates()));
-      }
-    }
-    return largest;
+    return LineSimilarity.hausdorff(
+        space,
+        vertices(swaps ? b : a),
+        (swaps ? a : b).parts().stream().map(Geometry::getCoordinates).toList());
   }
 
   private static Coordinate[] vertices(Shape shape) {
@@ -190,20 +185,7 @@ final class MeasureFunctions {
       system.checkHalfOpen(a.geometry(), call.function());
       system.checkHalfOpen(b.geometry(), call.function());
     }
-    double nearest = 1;
-    for (Geometry from : a.parts()) {
-      for (Geometry to : b.parts()) {
-        call.budget().step();
-        nearest = Math.min(nearest, haversine(from.getCoordinate(), to.getCoordinate(), system));
-      }
-    }
-    return finite(call, radius * (2 * Math.asin(Math.sqrt(nearest))), "Result");
-  }
-
-  private static double haversine(Coordinate a, Coordinate b, ReferenceSystem.Geographic system) {
-    double radians = Math.PI / system.halfCircle();
-    double north = Math.sin((b.y * radians - a.y * radians) / 2);
-    double east = Math.sin((b.x * radians - a.x * radians) / 2);
-    return north * north + Math.cos(a.y * radians) * Math.cos(b.y * radians) * (east * east);
+    double angle = new UnitSphere(system).angle(vertices(a), vertices(b), call.budget());
+    return finite(call, radius * angle, "Result");
   }
 }

@@ -55,6 +55,12 @@ final class Arc {
     return ellipsoid.Inverse(a.y, a.x, b.y, b.x, GeodesicMask.DISTANCE).s12;
   }
 
+  /** A geodesic is no shorter than the arc over its chord on the flattest osculating sphere. */
+  static double minLength(Geodesic ellipsoid, double chord) {
+    double diameter = 2 * ellipsoid.EquatorialRadius() / (1 - ellipsoid.Flattening());
+    return diameter * Math.asin(chord / diameter);
+  }
+
   /** The geocentric position of a point. */
   static Box position(Geodesic ellipsoid, Coordinate point) {
     double squaredRatio = GeoMath.sq(1 - ellipsoid.Flattening());
@@ -81,6 +87,11 @@ final class Arc {
   /** The direction at the start, clockwise from north. */
   double azimuth() {
     return startAzimuth;
+  }
+
+  /** The angle by which a path turns right from this arc into the next, within [-180, 180]. */
+  double turnInto(Arc next) {
+    return Math.IEEEremainder(next.startAzimuth - endAzimuth, 360);
   }
 
   /** Whether several geodesics of the same length join the ends. */
@@ -170,12 +181,17 @@ final class Arc {
   }
 
   boolean contains(Coordinate point) {
+    return isWithin(TOLERANCE, point);
+  }
+
+  /** Whether a point is at most a small distance from the arc. */
+  boolean isWithin(double distance, Coordinate point) {
     GeodesicData line = ellipsoid.Inverse(from.y, from.x, point.y, point.x, SCALES);
     double angle = Math.toRadians(line.azi1 - startAzimuth);
-    return line.s12 <= TOLERANCE
-        || (line.s12 <= length + TOLERANCE
+    return line.s12 <= distance
+        || (line.s12 <= length + distance
             && Math.cos(angle) > 0
-            && Math.abs(line.m12 * Math.sin(angle)) <= TOLERANCE);
+            && Math.abs(line.m12 * Math.sin(angle)) <= distance);
   }
 
   /** Roughly the distance of a point to the right of the geodesic, with the exact sign. */

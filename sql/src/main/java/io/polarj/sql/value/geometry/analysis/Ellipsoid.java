@@ -23,6 +23,16 @@ final class Ellipsoid extends Space {
   }
 
   @Override
+  Box position(Coordinate point) {
+    return Arc.position(system.ellipsoid(), degrees(point));
+  }
+
+  @Override
+  double lowerBound(double chord) {
+    return Arc.minLength(system.ellipsoid(), Math.max(0, chord - Arc.TOLERANCE));
+  }
+
+  @Override
   public double area(Shape polygons) {
     return polygons.geodesic(budget).unambiguous().paths().stream()
         .mapToDouble(ring -> ring.role() == GeodesicPath.Role.HOLE ? -ring.area() : ring.area())

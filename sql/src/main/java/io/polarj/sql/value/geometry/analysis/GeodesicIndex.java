@@ -18,7 +18,10 @@ import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.LineString;
 import org.locationtech.jts.geom.Point;
 
-/** The edges of a geographic shape, indexed by position and by longitude. Not thread-safe. */
+/**
+ * The edges of a geographic shape, indexed by position, and its rings by their extent. Not
+ * thread-safe.
+ */
 @NullMarked
 final class GeodesicIndex {
   /** The arc with that index in a path. */
@@ -29,15 +32,30 @@ final class GeodesicIndex {
   }
 
   private final Geodesic ellipsoid;
-  private final List<GeodesicPath> paths = new ArrayList<>();
+  private final List<GeodesicPath> paths;
   private final List<Edge> edges = new ArrayList<>();
-  private final List<GeodesicPath> aroundNorthPole;
   private final boolean ambiguous;
   private @Nullable BoxTree<Edge> byPosition;
-  private @Nullable BoxTree<Edge> byLongitude;
+  private final List<GeodesicPath> rings;
+  private @Nullable BoxTree<RingLocator> byExtent;
 
   GeodesicIndex(List<Geometry> parts, ReferenceSystem.Geographic system, Budget budget) {
-    ellipsoid = system.ellipsoid();
+    this(paths(parts, system, budget), system.ellipsoid());
+  }
+
+  private GeodesicIndex(List<GeodesicPath> paths, Geodesic ellipsoid) {
+    this.paths = paths;
+    this.ellipsoid = ellipsoid;
+    for (GeodesicPath path : paths) {
+      IntStream.range(0, path.arcs().size()).forEach(i -> edges.add(new Edge(path, i)));
+    }
+    rings = paths.stream().filter(GeodesicPath::isRing).toList();
+    ambiguous = edges.stream().anyMatch(edge -> edge.arc().isAmbiguous());
+  }
+
+  private static List<GeodesicPath> paths(
+      List<Geometry> parts, ReferenceSystem.Geographic system, Budget budget) {
+    List<GeodesicPath> paths = new ArrayList<>();
     for (int part = 0; part < parts.size(); part++) {
       Geometry geometry = parts.get(part);
       GeodesicPath.Role role =
@@ -48,14 +66,21 @@ final class GeodesicIndex {
           };
       for (Coordinate[] vertices : Geometries.paths(geometry)) {
         List<Coordinate> degrees = Stream.of(vertices).map(v -> Arc.inDegrees(v, system)).toList();
-        GeodesicPath path = new GeodesicPath(role, part, degrees, ellipsoid, budget);
-        paths.add(path);
-        IntStream.range(0, path.arcs().size()).forEach(i -> edges.add(new Edge(path, i)));
+        paths.add(new GeodesicPath(role, part, degrees, system.ellipsoid(), budget));
         role = GeodesicPath.Role.HOLE;
       }
     }
-    aroundNorthPole = paths.stream().filter(path -> path.enclosesPole(90)).toList();
-    ambiguous = edges.stream().anyMatch(edge -> edge.arc().isAmbiguous());
+    return paths;
+  }
+
+  /** The same shape with other vertices, in degrees, for each of its paths. */
+  GeodesicIndex withVertices(List<List<Coordinate>> vertices, Budget budget) {
+    List<GeodesicPath> moved = new ArrayList<>();
+    for (int i = 0; i < paths.size(); i++) {
+      GeodesicPath path = paths.get(i);
+      moved.add(new GeodesicPath(path.role(), path.part(), vertices.get(i), ellipsoid, budget));
+    }
+    return new GeodesicIndex(moved, ellipsoid);
   }
 
   Geodesic ellipsoid() {
@@ -94,11 +119,9 @@ final class GeodesicIndex {
   /** The distance from a point to the nearest edge, or {@code limit} if none is nearer. */
   double distance(Coordinate point, double limit, Budget budget) {
     Box position = Arc.position(ellipsoid, point);
-    // A geodesic is no shorter than the arc over its chord on the flattest osculating sphere.
-    double diameter = 2 * ellipsoid.EquatorialRadius() / (1 - ellipsoid.Flattening());
     return byPosition(budget)
         .nearest(
-            box -> diameter * Math.asin(box.distance(position) / diameter),
+            box -> Arc.minLength(ellipsoid, box.distance(position)),
             edge -> edge.arc().distance(point),
             limit,
             budget);
@@ -117,28 +140,24 @@ final class GeodesicIndex {
     return new Neighbourhood(ellipsoid, point, through, ringsAround(point, budget), budget);
   }
 
-  /** Counts crossings on the way to the north pole. It is arbitrary for rings through the point. */
+  /** The rings that enclose a point. It is arbitrary for rings through the point. */
   Set<GeodesicPath> ringsAround(Coordinate point, Budget budget) {
-    if (byLongitude == null) {
-      byLongitude = BoxTree.of(edges, GeodesicIndex::longitudes, budget);
+    Set<GeodesicPath> around = new HashSet<>();
+    if (rings.isEmpty()) {
+      return around;
     }
-    budget.steps(aroundNorthPole.size());
-    Set<GeodesicPath> rings = new HashSet<>(aroundNorthPole);
-    Consumer<Edge> count =
-        edge -> {
-          if (edge.path.isRing() && edge.arc().passesNorthOf(point) && !rings.remove(edge.path)) {
-            rings.add(edge.path);
+    if (byExtent == null) {
+      byExtent =
+          BoxTree.of(rings.stream().map(RingLocator::new).toList(), RingLocator::extent, budget);
+    }
+    byExtent.search(
+        Box.of(point),
+        budget,
+        ring -> {
+          if (ring.encloses(point, budget)) {
+            around.add(ring.path());
           }
-        };
-    // An arc spans at most 180 degrees, so only one of the two searches can find it.
-    double longitude = point.x == 180 ? -180 : point.x;
-    byLongitude.search(Box.of(longitude, 0, 0), budget, count);
-    byLongitude.search(Box.of(longitude + 360, 0, 0), budget, count);
-    return rings;
-  }
-
-  private static Box longitudes(Edge edge) {
-    Mbr.Range range = edge.arc().longitudes();
-    return new Box(range.min(), 0, 0, range.max(), 0, 0);
+        });
+    return around;
   }
 }

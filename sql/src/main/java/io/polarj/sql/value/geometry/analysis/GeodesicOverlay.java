@@ -37,8 +37,11 @@ final class GeodesicOverlay {
     this.budget = budget;
     system = (ReferenceSystem.Geographic) a.system();
     inDegrees = new ReferenceSystem.Geographic(system.srid(), true, 180, system.ellipsoid());
-    first = a.geodesic(budget).unambiguous();
-    second = b.geodesic(budget).unambiguous();
+    List<GeodesicIndex> snapped =
+        GeodesicSnapping.apply(
+            List.of(a.geodesic(budget).unambiguous(), b.geodesic(budget).unambiguous()), budget);
+    first = snapped.getFirst();
+    second = snapped.getLast();
     nodes = new GeodesicNodes(system.ellipsoid(), budget);
     boundary = new GeodesicRings(inDegrees, budget);
   }

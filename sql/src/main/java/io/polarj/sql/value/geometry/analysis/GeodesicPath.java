@@ -19,6 +19,9 @@ final class GeodesicPath {
     HOLE
   }
 
+  /** Below so many square metres, rounding can change the sign of a ring's area. */
+  private static final double MIN_SIGNED_AREA = 1;
+
   private final Role role;
   private final int part;
   private final List<Arc> arcs = new ArrayList<>();
@@ -68,11 +71,25 @@ final class GeodesicPath {
       enclosesSouthPole = enclosesNorthPole;
       enclosesLeft = (below < 0) != enclosesNorthPole;
       area = Math.min(Math.abs(below), 2 * hemisphere - Math.abs(below));
+      if (Math.abs(below) < MIN_SIGNED_AREA) {
+        orientByTurns();
+      }
     } else {
       enclosesNorthPole = below == 0 ? turns > 0 : below * turns > 0;
       enclosesSouthPole = !enclosesNorthPole;
       enclosesLeft = (turns > 0) == enclosesNorthPole;
       area = hemisphere - Math.abs(below);
+    }
+  }
+
+  /** A small ring that does not cross itself turns by a full circle towards its inside. */
+  private void orientByTurns() {
+    double right = 0;
+    for (int i = 0; i < arcs.size(); i++) {
+      right += arcs.get(i).turnInto(arcs.get((i + 1) % arcs.size()));
+    }
+    if (Math.abs(Math.abs(right) - 360) < 1) {
+      enclosesLeft = right < 0;
     }
   }
 

@@ -23,6 +23,16 @@ final class Plane extends Space {
   }
 
   @Override
+  Box position(Coordinate point) {
+    return Box.of(point);
+  }
+
+  @Override
+  double lowerBound(double chord) {
+    return chord;
+  }
+
+  @Override
   public double area(Shape polygons) {
     return polygons.geometry().getArea();
   }

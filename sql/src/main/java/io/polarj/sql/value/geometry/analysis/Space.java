@@ -11,7 +11,7 @@ import org.locationtech.jts.geom.Geometry;
  * Lengths are in the unit of a Cartesian system, and in metres on an ellipsoid.
  */
 @NullMarked
-public abstract sealed class Space permits Plane, Ellipsoid {
+public abstract sealed class Space extends Metric permits Plane, Ellipsoid {
   final Budget budget;
 
   Space(Budget budget) {
@@ -72,6 +72,7 @@ public abstract sealed class Space permits Plane, Ellipsoid {
     return new Assembly(this).of(kept ? other.parts() : List.of());
   }
 
+  @Override
   public abstract double distance(Coordinate a, Coordinate b);
 
   public abstract double area(Shape polygons);

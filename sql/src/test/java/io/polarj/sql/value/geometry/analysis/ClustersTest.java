@@ -14,13 +14,17 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.assertj.core.data.Offset;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.util.AffineTransformation;
 import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
 import org.locationtech.jts.operation.relateng.RelateNG;
 
@@ -31,6 +35,11 @@ class ClustersTest {
   private static final int PAIRS =
       Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? 10_000 : 60);
   private static final ReferenceSystem PLANE = ReferenceSystems.get(0);
+
+  private static final ReferenceSystem.Geographic GLOBE = ReferenceSystems.WGS_84;
+
+  /** On the globe, a unit of the layouts has so many degrees. */
+  private static final double DEGREES = 2e-4;
 
   private final AtomicLong checks = new AtomicLong();
   private final Budget budget = new Budget(checks::incrementAndGet, _ -> {});
@@ -121,6 +130,7 @@ class ClustersTest {
   enum Layout {
     ISLANDS,
     ROW_OF_ISLANDS,
+    COLUMN_OF_ISLANDS,
     ISLANDS_WITH_LAKES,
     ISLANDS_IN_A_BAY,
     LINES,
@@ -128,7 +138,8 @@ class ClustersTest {
     MIXED;
 
     Geometry of(int count) {
-      int columns = this == ROW_OF_ISLANDS ? count : (int) Math.sqrt(count);
+      int columns =
+          this == ROW_OF_ISLANDS ? count : this == COLUMN_OF_ISLANDS ? 1 : (int) Math.sqrt(count);
       List<Geometry> parts = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         int dimension = this == MIXED ? i % 3 : this == LINES ? 1 : this == POINTS ? 0 : 2;
@@ -142,7 +153,9 @@ class ClustersTest {
                 : part);
       }
       if (this == ISLANDS_IN_A_BAY) {
-        parts.add(part(2, -20, -20, 1e6, 1e6).difference(part(2, -10, -10, 2e6, 1e5)));
+        parts.add(
+            part(2, -20, -20, columns * 20, columns * 20)
+                .difference(part(2, -10, -10, columns * 40, columns * 15)));
       }
       return Geometries.FACTORY.buildGeometry(parts);
     }
@@ -152,12 +165,102 @@ class ClustersTest {
   @ParameterizedTest
   @EnumSource
   void separatePartsCostWorkInProportionToTheirNumber(Layout layout) {
+    assertProportionalWork(layout, PLANE, 600);
+  }
+
+  @Tag("heavy")
+  @Tag("nightly")
+  @ParameterizedTest
+  @EnumSource
+  void separatePartsOnTheEllipsoidCostWorkInProportionToTheirNumber(Layout layout) {
+    assertProportionalWork(layout, GLOBE, 1000);
+  }
+
+  /** A point is located by the edges north of it, which here belong to all the other islands. */
+  @Test
+  void islandsAlongOneMeridianCostWorkInProportionToTheirNumber() {
+    List<Long> work =
+        Stream.of(250, 1000)
+            .map(count -> placed(Layout.COLUMN_OF_ISLANDS.of(count), 0, DEGREES))
+            .map(islands -> checks(() -> new Validity(GLOBE, budget).isValid(islands)))
+            .toList();
+    assertThat(work.getLast()).isLessThan(7 * work.getFirst());
+  }
+
+  private void assertProportionalWork(Layout layout, ReferenceSystem system, int defaultCount) {
     int count =
-        Integer.getInteger("shapes.parts", Boolean.getBoolean("polarj.campaign") ? 25_000 : 600);
-    Map<String, Long> quarter = work(layout.of(count / 4));
-    work(layout.of(count))
+        Integer.getInteger(
+            "shapes.parts", Boolean.getBoolean("polarj.campaign") ? 25_000 : defaultCount);
+    Map<String, Long> quarter = work(layout.of(count / 4), system);
+    work(layout.of(count), system)
         .forEach((name, work) ->
             assertThat(work).as(name).isLessThanOrEqualTo(20 + 7 * quarter.getOrDefault(name, 0L)));
+  }
+
+  /** The edges along the parallels are between nanometres and millimetres apart. */
+  @Test
+  void overlaysOfAlmostCoincidentGeodesicsHaveTheRightAreas() {
+    Space globe = Space.of(GLOBE, budget);
+    for (long seed = SEED; seed < SEED + 2L * PAIRS; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      double side = Math.pow(10, random.nextDouble(-5, -3));
+      double share = random.nextDouble(0.05, 0.95);
+      double west = random.nextDouble(-179, 179);
+      double south = random.nextDouble(-70, 70);
+      Shape a = new Shape(part(2, west, south, side, side), GLOBE);
+      Shape b = new Shape(part(2, west + share * side, south, side, side), GLOBE);
+      Map.of(
+              SetOperation.UNION,
+              1 + share,
+              SetOperation.INTERSECTION,
+              1 - share,
+              SetOperation.DIFFERENCE,
+              share,
+              SetOperation.SYMDIFFERENCE,
+              2 * share)
+          .forEach((operation, expected) ->
+              assertThat(
+                      globe.area(new Shape(globe.combine(operation, a, b), GLOBE)) / globe.area(a))
+                  .as("%s of %s and %s", operation, a.geometry(), b.geometry())
+                  .isCloseTo(expected, Offset.offset(0.01)));
+    }
+  }
+
+  /** The comparison of all pairs is the oracle. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4326})
+  void indexedDistancesAreThoseOfAllPairsOfVertices(int srid) {
+    Space on = Space.of(ReferenceSystems.get(srid), budget);
+    UnitSphere sphere = new UnitSphere(GLOBE);
+    for (long seed = SEED; seed < SEED + PAIRS / 6; seed++) {
+      Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+      double scale = random.nextBoolean() ? 1 : 1e-3;
+      Supplier<Coordinate[]> path =
+          () ->
+              Stream.generate(() ->
+                      new Coordinate(
+                          scale * random.nextDouble(-180, 180), scale * random.nextDouble(-90, 90)))
+                  .limit(random.nextBoolean() ? 2 : 60)
+                  .toArray(Coordinate[]::new);
+      Coordinate[] from = path.get();
+      List<Coordinate[]> paths = Stream.generate(path).limit(random.nextInt(1, 6)).toList();
+      double farthest = 0;
+      double nearest = 1;
+      for (Coordinate vertex : from) {
+        for (Coordinate[] to : paths) {
+          farthest = Math.max(farthest, nearest(on, vertex, to));
+        }
+        nearest = Math.min(nearest, nearest(sphere, vertex, paths.getFirst()));
+      }
+      assertThat(LineSimilarity.hausdorff(on, from, paths)).as("seed " + seed).isEqualTo(farthest);
+      assertThat(sphere.angle(from, paths.getFirst(), budget))
+          .as("seed " + seed)
+          .isEqualTo(2 * Math.asin(Math.sqrt(nearest)));
+    }
+  }
+
+  private static double nearest(Metric metric, Coordinate from, Coordinate[] vertices) {
+    return Stream.of(vertices).mapToDouble(to -> metric.distance(from, to)).min().orElseThrow();
   }
 
   @Test
@@ -169,44 +272,68 @@ class ClustersTest {
         .isEqualTo(0.25);
   }
 
-  private Map<String, Long> work(Geometry geometry) {
-    Geometry shifted = geometry.copy();
-    shifted.apply((Coordinate vertex) -> vertex.x += 0.5);
+  private Map<String, Long> work(Geometry layout, ReferenceSystem system) {
+    double scale = system == PLANE ? 1 : DEGREES;
+    Space on = Space.of(system, budget);
+    Geometry geometry = placed(layout, 0, scale);
+    Geometry shifted = placed(layout, 0.5, scale);
+    Envelope extent = layout.getEnvelopeInternal();
     Map<String, Geometry> others =
         Map.of(
             "a point",
-            part(0, 1, 1, 0, 0),
+            placed(part(0, 1, 1, 0, 0), 0, scale),
             "a corner",
-            part(2, -1, -1, 16, 16),
+            placed(part(2, -1, -1, 16, 16), 0, scale),
             "its surroundings",
-            part(2, -1, -1, 1e7, 1e7),
+            placed(part(2, -1, -1, extent.getMaxX() + 9, extent.getMaxY() + 9), 0, scale),
             "a shifted copy",
             shifted);
     Map<String, Long> work = new LinkedHashMap<>();
     others.forEach((name, other) -> {
       work.put(
           "distance from " + name,
-          checks(() -> space.distance(new Shape(geometry, PLANE), new Shape(other, PLANE))));
+          checks(() -> on.distance(new Shape(geometry, system), new Shape(other, system))));
       for (Relation relation : List.of(Relation.WITHIN, Relation.OVERLAPS)) {
         work.put(
             relation + " " + name,
             checks(
-                () -> space.holds(relation, new Shape(geometry, PLANE), new Shape(other, PLANE))));
+                () -> on.holds(relation, new Shape(geometry, system), new Shape(other, system))));
       }
       for (SetOperation operation : SetOperation.values()) {
         work.put(
             operation + " " + name,
             checks(() ->
-                space.combine(operation, new Shape(geometry, PLANE), new Shape(other, PLANE))));
+                on.combine(operation, new Shape(geometry, system), new Shape(other, system))));
       }
     });
-    work.put("valid", checks(() -> new Validity(PLANE, budget).isValid(geometry)));
-    work.put("simple", checks(() -> new Validity(PLANE, budget).isSimple(geometry)));
+    work.put("valid", checks(() -> new Validity(system, budget).isValid(geometry)));
+    work.put("simple", checks(() -> new Validity(system, budget).isSimple(geometry)));
+    Coordinate[] vertices = geometry.getCoordinates();
+    List<Coordinate[]> paths =
+        Geometries.parts(shifted).stream().map(Geometry::getCoordinates).toList();
+    work.put("Hausdorff of lines", checks(() -> LineSimilarity.hausdorff(on, vertices, paths)));
     work.put(
-        "buffer",
+        "Hausdorff of points",
         checks(() ->
-            new Buffers(0.4, BufferStyle.DEFAULT, budget).around(new Shape(geometry, PLANE))));
+            LineSimilarity.hausdorff(
+                on, vertices, List.<Coordinate[]>of(shifted.getCoordinates()))));
+    if (system == PLANE) {
+      work.put(
+          "buffer",
+          checks(() ->
+              new Buffers(0.4, BufferStyle.DEFAULT, budget).around(new Shape(geometry, PLANE))));
+    } else {
+      work.put(
+          "on the sphere",
+          checks(() -> new UnitSphere(GLOBE).angle(vertices, shifted.getCoordinates(), budget)));
+    }
     return work;
+  }
+
+  private static Geometry placed(Geometry geometry, double east, double scale) {
+    return AffineTransformation.translationInstance(east, 0)
+        .scale(scale, scale)
+        .transform(geometry);
   }
 
   private long checks(Supplier<?> computation) {
