@@ -7,6 +7,7 @@ import io.polarj.sql.batch.pipeline.BatchRun;
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.ConstantWarnings;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.NeedsSessionThread;
@@ -25,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Computes a part of a query on batches, and returns the result as rows.
  *
  * <p>The batch operators finish before the first row is returned, and have no side effects. They
- * never spill, warn or report an error of an expression. In these cases they are abandoned and the
- * row plan runs instead, so that only the row operators need rules for them.
+ * never spill, warn about a row or report an error. In these cases they are abandoned and the row
+ * plan runs instead, so that only the row operators need rules for them.
  *
  * @param fields the fields that the consumer reads
  * @param constants see {@link BatchRun}
@@ -65,10 +66,13 @@ public record BatchNode(
   private RowSource run(Execution execution) {
     Reservation memory = execution.memory().newReservation();
     try {
-      Batch result = execution.session().warnings().unlessRaised(() -> compute(execution, memory));
+      ConstantWarnings warnings = new ConstantWarnings();
+      Batch result =
+          execution.session().warnings().unlessRaised(() -> compute(execution, warnings, memory));
       if (result == null) {
         throw new Abandoned("a warning");
       }
+      warnings.raise(execution.session().warnings());
       return new Rows(result, execution, memory);
     } catch (RuntimeException e) {
       memory.release();
@@ -76,9 +80,9 @@ public record BatchNode(
     }
   }
 
-  private Batch compute(Execution execution, Reservation memory) {
+  private Batch compute(Execution execution, ConstantWarnings warnings, Reservation memory) {
     Batch result;
-    try (BatchRun run = new BatchRun(execution, constants, profile)) {
+    try (BatchRun run = new BatchRun(execution, constants, warnings, profile)) {
       result = run.collect(run.open(root, List.of()), width, fields);
     }
     return result.kept(fields, memory);

@@ -5,11 +5,16 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.Warnings;
 import io.polarj.sql.session.spill.StatementMemory;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
 
 /**
  * The state that expressions can read besides their row. Each running statement has its own. Not
@@ -28,6 +33,12 @@ public class EvalContext {
   private StatementMemory memory;
   private LargeValues largeValues;
 
+  /** Null outside a batch run. */
+  private ConstantWarnings constantWarnings;
+
+  /** The warnings of the constant that a batch run is evaluating, or null. */
+  private List<Warnings.Entry> deferred;
+
   public EvalContext(Object[] parameters, Session session) {
     this.parameters = parameters == null ? NONE : parameters;
     this.settings = session;
@@ -42,6 +53,7 @@ public class EvalContext {
     parameters = parent.parameters;
     settings = workerSettings;
     session = null;
+    constantWarnings = parent.constantWarnings;
     outerRows = parent.outerRows.clone();
     memory = parent.memory().fork(workerSettings);
     if (parent.states != null) {
@@ -137,7 +149,41 @@ public class EvalContext {
     if (settings == null) {
       throw error.with(arguments);
     }
-    session().warnings().warn(error, arguments);
+    if (deferred != null) {
+      deferred.add(
+          new Warnings.Entry(
+              "Warning", error.code(), error.message(arguments), error.sqlState(), Map.of()));
+    } else {
+      session().warnings().warn(error, arguments);
+    }
+  }
+
+  /**
+   * Makes this context and its workers collect the warnings of constants, instead of raising them.
+   */
+  public void deferWarningsTo(ConstantWarnings target) {
+    constantWarnings = target;
+  }
+
+  /** Like {@link #state}, for the value of a constant, which warns once per statement. */
+  public Object constant(Object key, RexNode constant, Supplier<Object> value) {
+    return state(
+        key,
+        Object.class,
+        constantWarnings == null || deferred != null ? value : () -> deferring(constant, value));
+  }
+
+  private Object deferring(RexNode constant, Supplier<Object> value) {
+    deferred = new ArrayList<>();
+    try {
+      Object result = value.get();
+      if (!deferred.isEmpty()) {
+        constantWarnings.add(constant, deferred);
+      }
+      return result;
+    } finally {
+      deferred = null;
+    }
   }
 
   public void memory(StatementMemory statementMemory) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.expr;
 
+import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 
 /** Evaluates with a statement's parameters, but adds nothing to its warnings. */
@@ -29,6 +30,11 @@ public final class TrialContext extends EvalContext {
 
   @Override
   public void warnOrThrow(SqlError error, Object... arguments) {
+    warn(error, arguments);
+  }
+
+  @Override
+  public void warn(ErrorCode error, Object... arguments) {
     // The statement raises the warning when it evaluates the same expression.
     warned = true;
   }

@@ -186,6 +186,34 @@ class BatchExecutionTest {
     assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst()).contains("repeated by rows");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "day >= '2020/03/01'",
+        "day BETWEEN '2020/03/01' AND '2020/04/01'",
+        "day IN ('2020/03/01', '2020.03.02', '2020-03-03')",
+        "day < '2020/03/01' + INTERVAL 1 MONTH",
+        "id + 0 < '5000000000x'",
+        "day = DATE('2020/03/01') OR id = '7 days'"
+      })
+  void aConstantWarnsOnceWithoutEndingTheBatches(String condition) throws SQLException {
+    client.run(
+        "CREATE TABLE IF NOT EXISTS visit (id INT PRIMARY KEY, day DATE)"
+            + " SELECT id, DATE '2020-01-01' + INTERVAL k DAY AS day FROM t");
+    String query = "SELECT COUNT(*), SUM(id) FROM visit WHERE " + condition;
+    client.run("SET polarj_batch_execution = OFF");
+    List<String> expected = client.rows(query);
+    List<String> warnings = client.rows("SHOW WARNINGS");
+    assertThat(warnings).doesNotHaveDuplicates();
+    client.run("SET polarj_batch_execution = FORCED, polarj_parallel_degree = 2");
+    assertThat(client.rows(query)).isEqualTo(expected);
+    assertThat(client.rows("SHOW WARNINGS"))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(warnings);
+    assertThat(client.status("Polarj_batch_runs")).isEqualTo(1);
+    assertThat(client.status("Polarj_batch_fallbacks")).isZero();
+  }
+
   @Test
   void theResultsOfAJoinThatMultipliesItsRowsAreCounted() throws SQLException {
     client.run("SET polarj_batch_execution = FORCED, polarj_parallel_degree = 1");
@@ -218,7 +246,6 @@ class BatchExecutionTest {
   @ValueSource(
       strings = {
         "SELECT SUM(k / (id - 20000)) FROM t",
-        "SELECT COUNT(*) FROM t WHERE k > '5000000000x'",
         "SELECT SUM(k) FROM t WHERE k > (SELECT MAX(n + 'x') FROM d WHERE n = 1)"
       })
   void aWarningAppearsOnce(String query) throws SQLException {

@@ -2,6 +2,7 @@ package io.polarj.sql.batch.pipeline;
 
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.expr.ConstantWarnings;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.Execution;
@@ -29,8 +30,10 @@ public final class BatchRun implements AutoCloseable {
   private final BatchProfile profile;
 
   /** {@code constants} are the expressions whose values only the session's thread can find. */
-  public BatchRun(Execution execution, List<Expr> constants, BatchProfile profile) {
+  public BatchRun(
+      Execution execution, List<Expr> constants, ConstantWarnings warnings, BatchProfile profile) {
     this.statement = execution.isolated();
+    statement.deferWarningsTo(warnings);
     this.profile = profile;
     constants.forEach(constant -> constant.eval(Execution.NO_ROW, statement));
     this.local = statement.fork(() -> false);

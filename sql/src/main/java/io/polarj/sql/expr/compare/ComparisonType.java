@@ -156,8 +156,7 @@ public record ComparisonType(
       return converter;
     }
     Object key = new Object();
-    return (value, context) ->
-        context.state(key, Object.class, () -> converter.convert(value, context));
+    return (value, context) -> context.constant(key, node, () -> converter.convert(value, context));
   }
 
   /**

@@ -264,7 +264,7 @@ public final class RexCompiler {
         operands.set(
             i,
             inCondition
-                ? StatementConstant.once(expr)
+                ? StatementConstant.once(operand, expr)
                 : StatementConstant.cacheIfConstant(operand, expr));
       }
     }

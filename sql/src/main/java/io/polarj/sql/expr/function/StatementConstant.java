@@ -15,20 +15,23 @@ public final class StatementConstant implements Expr {
 
   private final Expr expr;
 
-  private StatementConstant(Expr expr) {
+  private final RexNode node;
+
+  private StatementConstant(RexNode node, Expr expr) {
+    this.node = node;
     this.expr = expr;
   }
 
   /** Returns {@code expr}, which computes or converts {@code node}, with its value cached. */
   public static Expr cacheIfConstant(RexNode node, Expr expr) {
     return node instanceof RexCall && Volatility.isConstant(node, Volatility.STABLE)
-        ? new StatementConstant(expr)
+        ? new StatementConstant(node, expr)
         : expr;
   }
 
   /** Caches the value of an expression that the caller knows to be constant. */
-  public static Expr once(Expr expr) {
-    return new StatementConstant(expr);
+  public static Expr once(RexNode node, Expr expr) {
+    return new StatementConstant(node, expr);
   }
 
   /**
@@ -36,18 +39,19 @@ public final class StatementConstant implements Expr {
    * partition pruning and filters then agree on its value.
    */
   public static Expr shared(RexCall call, Expr expr) {
-    return (row, context) -> cached(call, expr, row, context.statement());
+    return (row, context) -> cached(call, call, expr, row, context.statement());
   }
 
   @Override
   public Object eval(Object[] row, EvalContext context) {
-    return cached(this, expr, row, context);
+    return cached(this, node, expr, row, context);
   }
 
-  private static Object cached(Object key, Expr expr, Object[] row, EvalContext context) {
+  private static Object cached(
+      Object key, RexNode node, Expr expr, Object[] row, EvalContext context) {
     Object value =
-        context.state(
-            key, Object.class, () -> Objects.requireNonNullElse(expr.eval(row, context), NULL));
+        context.constant(
+            key, node, () -> Objects.requireNonNullElse(expr.eval(row, context), NULL));
     return value == NULL ? null : value;
   }
 }

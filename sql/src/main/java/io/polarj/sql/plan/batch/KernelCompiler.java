@@ -18,6 +18,7 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.function.MySqlFunction;
+import io.polarj.sql.expr.function.StatementConstant;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.join.EqualityKey;
@@ -210,7 +211,9 @@ final class KernelCompiler {
   }
 
   private Kernel comparand(RexNode node, Converter converter) {
-    return isConstant(node) ? byRows(node, rows.comparand(node, converter)) : operand(node);
+    return isConstant(node)
+        ? byRows(node, StatementConstant.cacheIfConstant(node, rows.comparand(node, converter)))
+        : operand(node);
   }
 
   /** The probe side is the key's left one. */
