@@ -246,6 +246,8 @@ public final class ProxySession {
             "No primary is available, and nothing was executed. Retry, or check `polarj status`.");
       }
     } else if (now - sinceNanos > TimeUnit.SECONDS.toNanos(status.waitTimeoutSeconds())) {
+      SqlError idle = SqlError.CLIENT_INTERACTION_TIMEOUT;
+      writeError(idle, idle.message(), 0);
       close(false);
     } else if (drained() && now - sinceNanos > STOP_LINGER_NANOS) {
       close(true);

@@ -681,6 +681,7 @@ final class ProxySessionTest {
     elapse(ProxySession.IDLE_REPLICA_LINK_NANOS);
     assertThat(client.links).extracting(link -> link.node).containsExactly("a");
     elapse(TimeUnit.SECONDS.toNanos(IDLE.waitTimeoutSeconds()));
+    assertThat(client.received).contains("because of inactivity");
     assertThat(client.links).isEmpty();
     assertThat(client.closed).isTrue();
   }

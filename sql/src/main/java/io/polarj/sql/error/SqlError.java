@@ -366,6 +366,10 @@ public enum SqlError implements ErrorCode {
   WARN_ALLOWED_PACKET_OVERFLOWED(
       1301, "HY000", "Result of %s() was larger than max_allowed_packet (%s) - truncated"),
   NO_SUCH_DB(3503, "42Y07", "Database '%s' doesn't exist"),
+  CLIENT_INTERACTION_TIMEOUT(
+      4031,
+      "HY000",
+      "The client was disconnected by the server because of inactivity. See wait_timeout and interactive_timeout for configuring this behavior."),
   TABLE_MUST_HAVE_A_VISIBLE_COLUMN(4028, "HY000", "A table must have at least one visible column."),
   PK_INDEX_CANT_BE_INVISIBLE(3522, "HY000", "A primary key index cannot be invisible"),
   CANNOT_CONVERT_STRING(3854, "HY000", "Cannot convert string '%s' from %s to %s"),

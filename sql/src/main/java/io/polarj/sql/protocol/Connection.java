@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
@@ -58,10 +59,7 @@ final class Connection implements ServedConnection, Runnable {
       return;
     }
     while (!commands.ended()) {
-      Packet command =
-          packets.read(
-              client.idleTimeoutSeconds(session.transactions().open()),
-              session.variable(Variables.NET_READ_TIMEOUT));
+      Packet command = nextCommand(packets, commands);
       work.open(true);
       commands.answer(command);
       if (session.statement().disconnectsBeforeReply() && !client.closed()) {
@@ -74,6 +72,20 @@ final class Connection implements ServedConnection, Runnable {
       }
     }
     client.endsInOrder();
+  }
+
+  /** A driver reads the error of an idle timeout as the reply to its next command. */
+  private Packet nextCommand(DirectPackets packets, CommandPhase commands)
+      throws PacketChannel.Closed {
+    try {
+      return packets.read(
+          client.idleTimeoutSeconds(session.transactions().open()),
+          session.variable(Variables.NET_READ_TIMEOUT));
+    } catch (PacketChannel.Idle e) {
+      packets.writer().sequence(0);
+      commands.fail(SqlError.CLIENT_INTERACTION_TIMEOUT.with());
+      throw e;
+    }
   }
 
   private InetAddress clientAddress() {

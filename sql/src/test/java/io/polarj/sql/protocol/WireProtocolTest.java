@@ -301,7 +301,7 @@ class WireProtocolTest {
   }
 
   @Test
-  void prepareAboveTheLimitIsNotCounted() throws IOException {
+  void prepareAboveTheLimitIsCountedOnlyAsClosed() throws IOException {
     client.run("SET GLOBAL max_prepared_stmt_count = 0");
     try {
       assertThat(client.call(RawClient.command(RawClient.PREPARE).writeByte('x')).error())
@@ -310,11 +310,20 @@ class WireProtocolTest {
               client
                   .run(
                       "SELECT variable_value FROM performance_schema.session_status"
-                          + " WHERE variable_name = 'Com_stmt_prepare'")
+                          + " WHERE variable_name IN ('Com_stmt_close', 'Com_stmt_prepare') ORDER BY variable_name")
                   .values())
-          .containsExactly("0");
+          .containsExactly("1", "0");
     } finally {
       client.run("SET GLOBAL max_prepared_stmt_count = DEFAULT");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anIdleClientIsToldWhyItIsDisconnected(boolean compressed) throws IOException {
+    try (RawClient idle = RawClient.connect(server.port, "root", "test", compressed)) {
+      idle.run("SET wait_timeout = 1");
+      assertThat(idle.reply().error()).isEqualTo(4031);
     }
   }
 

@@ -82,7 +82,7 @@ public final class BlockingChannel<M> {
       }
       long left = deadline - System.nanoTime();
       if (left <= 0) {
-        throw new Closed("timed out waiting for the client", null);
+        throw seen == 0 ? new PacketChannel.Idle() : new Closed("timed out reading a packet", null);
       }
       loop.run(left);
     }

@@ -9,11 +9,20 @@ public interface PacketChannel {
   int HEADER_BYTES = 4;
 
   /** The client has disconnected, or the server has closed the connection. */
-  final class Closed extends IOException {
+  sealed class Closed extends IOException {
     private static final long serialVersionUID = 1L;
 
     public Closed(String reason, Throwable cause) {
       super(reason, cause);
+    }
+  }
+
+  /** The peer has sent nothing in time. It can still be told so. */
+  final class Idle extends Closed {
+    private static final long serialVersionUID = 1L;
+
+    Idle() {
+      super("timed out waiting for the client", null);
     }
   }
 

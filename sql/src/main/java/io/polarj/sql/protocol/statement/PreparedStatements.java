@@ -62,7 +62,13 @@ public final class PreparedStatements implements PreparedSource {
   }
 
   public void prepare(String sql) {
-    DeferredPlan.requireRoom(session);
+    try {
+      DeferredPlan.requireRoom(session);
+    } catch (SqlException e) {
+      // As in MySQL, a statement above the limit counts as closed, and not as prepared.
+      session.statistics().increment(StatusCounter.COM_STMT_CLOSE);
+      throw e;
+    }
     session.statistics().increment(StatusCounter.COM_STMT_PREPARE);
     StatementSplitter statements = new StatementSplitter(sql);
     String first =
