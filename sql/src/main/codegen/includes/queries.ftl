@@ -347,9 +347,6 @@ SqlNode TableRef3(ExprContext exprContext, boolean lateral) :
     |
         <LATERAL> <LPAREN> table = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) <RPAREN> { lateral = true; }
     |
-        // ODBC's escape for outer joins
-        <LBRACE> { require(lexed(1).is("OJ")); } <IDENTIFIER> table = JoinedTable() <RBRACE>
-    |
         <LPAREN> table = ExprOrJoinOrOrderedQuery(ExprContext.ACCEPT_QUERY_OR_JOIN) <RPAREN>
     )
     [

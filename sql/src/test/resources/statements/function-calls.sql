@@ -410,3 +410,7 @@ UPDATE t LEFT JOIN kind USING (id) SET no = next_no();
 SELECT COUNT(DISTINCT no) FROM t;
 = COUNT(DISTINCT no)
 = 3
+
+SELECT COUNT(ALL *) a, COUNT(ALL n) b FROM (SELECT 1 AS n UNION SELECT NULL) two;
+= a | b
+= 2 | 1

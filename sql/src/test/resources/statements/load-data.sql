@@ -155,3 +155,15 @@ DROP TRIGGER mark;
 = rows 0
 DROP VIEW small;
 = rows 0
+
+# DEFAULT in the SET list
+CREATE TABLE stock (id INT AUTO_INCREMENT PRIMARY KEY, name VARCHAR(9), n INT DEFAULT 7, twice INT DEFAULT (n * 2), g INT AS (n + 1), note TEXT);
+= rows 0
+LOAD DATA LOCAL INFILE 'f' INTO TABLE stock (name, n) SET n = DEFAULT, id = default, twice = DEFAULT, g = DEFAULT, note = DEFAULT /* file:nail\t1\n*/;
+= rows 1
+LOAD DATA LOCAL INFILE 'f' INTO TABLE stock (name) SET n = DEFAULT(n) + 1, twice = DEFAULT /* file:screw\n*/;
+= rows 1
+SELECT name, n, twice, g, note, id > 0 AS numbered FROM stock ORDER BY id;
+= name | n | twice | g | note | numbered
+= nail | 7 | 14 | 8 | NULL | 1
+= screw | 8 | 16 | 9 | NULL | 1

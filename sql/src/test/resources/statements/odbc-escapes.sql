@@ -78,3 +78,10 @@ PREPARE s FROM "SELECT {fn 1, 2} = (1, 2)";
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ', 2} = (1, 2)' at line 1
 PREPARE s FROM "SELECT ({fn 1)}";
 = error 1064 42000: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near ')}' at line 1
+
+# The name oj, around an expression and around joins
+PREPARE s FROM "SELECT {oj 1 + 1} * 2 AS n, COUNT(*) > 0 AS found FROM {oj {oj t a LEFT JOIN t b ON {oj a.id = b.id}} LEFT JOIN t c ON FALSE}, {oj t}";
+= rows 0
+EXECUTE s;
+= n | found
+= 4 | 1

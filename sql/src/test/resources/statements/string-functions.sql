@@ -122,3 +122,16 @@ SELECT CHARSET(REPLACE(l, 'a', s)) a, CHARSET(REPLACE('a', 'a', b)) b, CHARSET(L
 SELECT UNCOMPRESSED_LENGTH(COMPRESS(l)) a, HEX(AES_DECRYPT(AES_ENCRYPT(l, 'k'), 'k')) b FROM tag;
 = a | b
 = 4 | 4BF66C6E
+
+# Any constant can follow ESCAPE.
+SELECT 'a%' LIKE 'a\%' ESCAPE NULL a, 'a%' LIKE 'a|%' ESCAPE CHAR(124) b, 'a%' LIKE 'a1%' ESCAPE TRUE c, 'ab' LIKE 'a|%' ESCAPE CONCAT('|') d;
+= a | b | c | d
+= 1 | 1 | 1 | 0
+CREATE PROCEDURE with_escape(e CHAR) SELECT 'a%' LIKE 'a|%' ESCAPE e AS found;
+= rows 0
+CALL with_escape('|');
+= found
+= 1
+SELECT escape.n LIKE '1' AS escape FROM (SELECT 1 AS n) escape WHERE (TRUE);
+= escape
+= 1

@@ -49,7 +49,9 @@ final class StoredSyntax {
           Pattern.compile(
               " REQUIRE (X509|SUBJECT|ISSUER|CIPHER) | PASSWORD EXPIRE (?!DEFAULT|NEVER|ACCOUNT LOCK)"),
           "an ODBC escape such as {fn ...}",
-          Pattern.compile(" \\{ (?!(D|T|TS|OJ) )"));
+          Pattern.compile(" \\{ (?!(D|T|TS) |OJ [^{}]*(JOIN|\\{) )"),
+          "COUNT(ALL *), or an expression after ESCAPE",
+          Pattern.compile(" COUNT \\( ALL \\* | LIKE [^;]{1,200} ESCAPE [A-Z_]"));
 
   private StoredSyntax() {}
 

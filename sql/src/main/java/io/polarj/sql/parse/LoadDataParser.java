@@ -78,6 +78,13 @@ final class LoadDataParser {
     return new LoadData.Field(variable ? tokens.next().text() : tokens.name(), variable);
   }
 
+  private SqlNode assignedValue() {
+    String text = tokens.expressionText();
+    return text.strip().equalsIgnoreCase("DEFAULT")
+        ? SqlStdOperatorTable.DEFAULT.createCall(POS)
+        : MySqlParser.parseExpression(text, tokens.options());
+  }
+
   private MySqlInsert insert(TableReference table, InsertMode mode, List<LoadData.Field> fields) {
     List<String> names =
         new ArrayList<>(
@@ -93,7 +100,7 @@ final class LoadDataParser {
         names.add(name);
       }
       assigned.add(new AssignedColumn(new SqlIdentifier(name, POS)));
-      values.add(MySqlParser.parseExpression(tokens.expressionText(), tokens.options()));
+      values.add(assignedValue());
     }
     SqlNode row =
         SqlStdOperatorTable.ROW.createCall(

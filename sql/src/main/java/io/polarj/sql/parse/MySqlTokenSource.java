@@ -72,6 +72,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
   private int cases;
   private boolean options;
   private boolean locks;
+  private boolean likes;
   private boolean duplicates;
 
   /** {@code tokens} covers the whole text. A trailing semicolon is not passed to the parser. */
@@ -144,6 +145,12 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
     step.run();
     readTargets();
     if (ahead(0).isOperator(";") && ahead(1).kind() == TokenKind.END) {
+      index++;
+    }
+    if (ahead(0).is("ALL")
+        && before(2).is("COUNT")
+        && before(1).isOperator("(")
+        && ahead(1).isOperator("*")) {
       index++;
     }
     Token token = tokens.get(index);
@@ -530,6 +537,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
         }
       }
       case "INSERT", "REPLACE" -> inserts = true;
+      case "LIKE" -> likes = true;
       case "FOR" -> locks |= ahead(1).is("UPDATE") || ahead(1).is("SHARE");
       default -> {}
     }
@@ -545,11 +553,7 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
           options ? SqlParserImplConstants.SELECT_OPTION : -1;
       case "ANY", "SOME" -> call && afterComparison() ? KINDS.get(word) : -1;
       case "UNKNOWN" -> after("IS") || (after("NOT") && before(2).is("IS")) ? KINDS.get(word) : -1;
-      case "ESCAPE" ->
-          operandBefore()
-                  && (isLiteral(ahead(1)) || call || ahead(1).kind() == TokenKind.USER_VARIABLE)
-              ? KINDS.get(word)
-              : -1;
+      case "ESCAPE" -> likes && operandBefore() && operandFollows() ? KINDS.get(word) : -1;
       case "END" -> {
         if (cases == 0 || !operandBefore()) {
           yield -1;
@@ -573,10 +577,20 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
     };
   }
 
-  private static boolean isLiteral(Token token) {
-    return switch (token.kind()) {
-      case STRING, BYTES, INTEGER, PARAMETER -> true;
-      default -> false;
+  /** Whether an operand begins at the next token, so that the current word cannot be an alias. */
+  private boolean operandFollows() {
+    Token next = ahead(1);
+    return switch (next.kind()) {
+      case END -> false;
+      case OPERATOR -> next.isOperator("(");
+      case WORD ->
+          switch (next.upper()) {
+            case "NULL", "TRUE", "FALSE", "BINARY", "CASE" -> true;
+            case "CHAR", "CONVERT", "IF", "LEFT", "REPEAT", "REPLACE", "RIGHT" ->
+                ahead(2).isOperator("(");
+            default -> !next.isReserved();
+          };
+      default -> true;
     };
   }
 

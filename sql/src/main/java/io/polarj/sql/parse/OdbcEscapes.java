@@ -13,8 +13,9 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Turns {@code {name expression}}, such as {@code {fn UCASE(a)}}, into the expression in
- * parentheses. The escapes that have a meaning are left to the grammar: {@code oj}, and {@code d},
- * {@code t} and {@code ts} around a string that is valid for their type.
+ * parentheses, and the outer join {@code {oj ...}} into a join in parentheses. The escapes {@code
+ * d}, {@code t} and {@code ts} around a string that is valid for their type are left to the
+ * grammar.
  */
 @NullMarked
 final class OdbcEscapes {
@@ -49,7 +50,7 @@ final class OdbcEscapes {
 
   private static boolean precedesExpression(List<Token> tokens, int position, SqlModes modes) {
     Token name = tokens.get(position);
-    if (!name.isName() || name.is("OJ") || tokens.get(position + 1).is("SELECT")) {
+    if (!name.isName() || tokens.get(position + 1).is("SELECT")) {
       return false;
     }
     return !(name.kind() == TokenKind.WORD

@@ -124,7 +124,7 @@ final class ModesOnMysqlTest {
         Answers tested = connect(polarj.port(), file, modes(variation))) {
       for (Example example : Example.read(Files.readAllLines(file))) {
         List<String> entries = listed.stream().filter(example.sql()::startsWith).toList();
-        List<String> expected = withBackticks(reference.to(example));
+        List<String> expected = reference.to(example);
         if (!entries.isEmpty() && expected.getFirst().startsWith("error ")) {
           entries.forEach(unused::remove);
           continue; // If only PolarJ ran it, the later statements would differ too.
@@ -145,13 +145,6 @@ final class ModesOnMysqlTest {
     unused.forEach(entry -> wrong.add("listed as a difference, but MySQL agrees: " + entry));
     assertThat(wrong.isEmpty()).as("%s", String.join("\n", wrong)).isTrue();
     return changed;
-  }
-
-  /** PolarJ's messages about foreign keys do not follow ANSI_QUOTES. */
-  private static List<String> withBackticks(List<String> answer) {
-    return answer.stream()
-        .map(line -> line.matches("(error|warning) 145[12]\\b.*") ? line.replace('"', '`') : line)
-        .toList();
   }
 
   /** The mode is global, so that a file returns to it with DEFAULT. The driver adds a flag. */

@@ -39,6 +39,9 @@ final class StoredSyntaxTest {
           "CREATE VIEW a1 AS SELECT mysql_query_attribute_string('a') a",
           "CREATE PROCEDURE a2() CREATE USER u REQUIRE X509",
           "CREATE PROCEDURE a3() ALTER USER u PASSWORD EXPIRE",
+          "CREATE PROCEDURE e3() DO {oj 1}",
+          "CREATE PROCEDURE e4() SELECT COUNT(ALL *)",
+          "CREATE PROCEDURE e5(e CHAR) DO 'a' LIKE 'b' ESCAPE e",
           "CREATE PROCEDURE e2() DO {fn ABS(1)}");
 
   @Test
@@ -49,6 +52,8 @@ final class StoredSyntaxTest {
           "CREATE TABLE t (a TEXT, b CHAR(2) ASCII, byte CHAR BYTE, FULLTEXT (a)) ENGINE = MyISAM COMMENT 'UpdateXML('");
       root.run("CREATE VIEW v AS SELECT a FROM t WHERE MATCH (a) AGAINST ('x' IN BOOLEAN MODE)");
       root.run("CREATE TABLE logins (password TEXT CHECK (password = ''))");
+      root.run(
+          "CREATE PROCEDURE j() SELECT 1 FROM {oj t LEFT JOIN t u ON t.a LIKE 'a' ESCAPE '!'}");
       root.run("SELECT ExtractValue('<a/>', '/a')");
       for (String sql : NEW) {
         assertThat(root.query(sql).message()).as(sql).contains("polarj upgrade finalize");

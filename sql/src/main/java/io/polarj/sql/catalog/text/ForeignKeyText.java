@@ -3,6 +3,7 @@ package io.polarj.sql.catalog.text;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.schema.ForeignKey;
 import io.polarj.sql.lex.Identifiers;
+import io.polarj.sql.session.Session;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -25,13 +26,15 @@ public final class ForeignKeyText {
   }
 
   /** The child table and the clause, as errors 1451 and 1452 report them. */
-  public static String describe(Reference reference) {
+  public static String describe(Reference reference, Session session) {
     String schema = reference.child().schema();
-    return "%s.%s, %s"
-        .formatted(
-            Identifiers.quote(schema),
-            Identifiers.quote(reference.child().name()),
-            definition(reference.key(), schema));
+    return NameQuoting.of(session)
+        .requote(
+            "%s.%s, %s"
+                .formatted(
+                    Identifiers.quote(schema),
+                    Identifiers.quote(reference.child().name()),
+                    definition(reference.key(), schema)));
   }
 
   private static String action(String event, ForeignKey.Action action) {

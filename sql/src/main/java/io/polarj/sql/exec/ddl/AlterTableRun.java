@@ -223,13 +223,13 @@ final class AlterTableRun {
         });
   }
 
-  private static Consumer<Object[]> parentCheck(Reference reference, Contents parent) {
+  private Consumer<Object[]> parentCheck(Reference reference, Contents parent) {
     KeyColumns inChild = new KeyColumns(reference.child(), reference.key().columns());
     KeyColumns inParent = new KeyColumns(parent.def(), reference.key().parentColumns());
     return row -> {
       Object[] key = inChild.of(column -> row[column]);
       if (key != null && !(inParent.canMatch(key) && parent.contains(inParent.index(), key))) {
-        throw SqlError.NO_REFERENCED_ROW.with(ForeignKeyText.describe(reference));
+        throw SqlError.NO_REFERENCED_ROW.with(ForeignKeyText.describe(reference, session));
       }
     };
   }

@@ -11,6 +11,7 @@ import io.polarj.sql.catalog.text.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.spill.SpillList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,17 +77,17 @@ final class DeferredKeyCheck {
         execution.tick();
         Object[] key = keys.get(i);
         if (!parents.lockKey(key) && children.lockIfPresent(child, transaction, key)) {
-          throw violation();
+          throw violation(execution.session());
         }
       }
     }
   }
 
-  private SqlException violation() {
+  private SqlException violation(Session session) {
     SqlError error = side == Side.CHILD ? SqlError.NO_REFERENCED_ROW : SqlError.ROW_IS_REFERENCED;
     return new SqlException(
         error,
-        error.with(ForeignKeyText.describe(reference)).getMessage()
+        error.with(ForeignKeyText.describe(reference, session)).getMessage()
             + ". Flash back both tables in one statement");
   }
 }

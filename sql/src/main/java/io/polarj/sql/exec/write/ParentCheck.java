@@ -10,6 +10,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.catalog.text.ForeignKeyText;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.Session;
 import java.util.Arrays;
 
 /** The child's side of one foreign key during a statement: finds and locks parent rows. */
@@ -59,8 +60,9 @@ final class ParentCheck {
             new KeyColumns(reference.child(), key.parentColumns()).of(column -> row[column]));
   }
 
-  ConstraintViolation violation() {
-    return new ConstraintViolation(SqlError.NO_REFERENCED_ROW, ForeignKeyText.describe(reference));
+  ConstraintViolation violation(Session session) {
+    return new ConstraintViolation(
+        SqlError.NO_REFERENCED_ROW, ForeignKeyText.describe(reference, session));
   }
 
   private boolean openParent() {

@@ -174,7 +174,7 @@ final class RowStore {
   private void lockParents(IndexDef index, Object[] row) {
     for (ParentCheck check : parents) {
       if (check.uses(index) && !check.isOwnParent(row) && !check.lockParent(row)) {
-        throw check.violation();
+        throw check.violation(execution.session());
       }
     }
   }
@@ -234,7 +234,7 @@ final class RowStore {
   private void requireParents(Row before, Object[] after) {
     ParentCheck failed = missingParent(before, after);
     if (failed != null) {
-      throw failed.violation();
+      throw failed.violation(execution.session());
     }
   }
 
@@ -384,7 +384,7 @@ final class RowStore {
 
     private ConstraintViolation violation() {
       return new ConstraintViolation(
-          SqlError.ROW_IS_REFERENCED, ForeignKeyText.describe(reference));
+          SqlError.ROW_IS_REFERENCED, ForeignKeyText.describe(reference, execution.session()));
     }
   }
 }
