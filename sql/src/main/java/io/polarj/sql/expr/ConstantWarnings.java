@@ -4,7 +4,6 @@ import io.polarj.sql.session.Warnings;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ConstantWarnings {
-  private final Map<RexNode, List<Warnings.Entry>> byConstant = new IdentityHashMap<>();
+  private final IdentityHashMap<RexNode, List<Warnings.Entry>> byConstant = new IdentityHashMap<>();
 
   synchronized void add(RexNode constant, List<Warnings.Entry> warnings) {
     byConstant.putIfAbsent(constant, warnings);
