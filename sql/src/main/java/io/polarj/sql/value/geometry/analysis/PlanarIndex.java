@@ -151,6 +151,14 @@ final class PlanarIndex {
     return partTree(budget).anyMatch(Box.of(point), budget, i -> part(i).partCovers(point, budget));
   }
 
+  /** The numbers of the parts that a point lies in or on. */
+  List<Integer> covering(Coordinate point, Budget budget) {
+    List<Integer> numbers = new ArrayList<>();
+    partTree(budget).search(Box.of(point), budget, numbers::add);
+    numbers.removeIf(i -> !part(i).partCovers(point, budget));
+    return numbers;
+  }
+
   private boolean partCovers(Coordinate point, Budget budget) {
     boolean isArea = parts.getFirst() instanceof Polygon;
     Box ray = Box.of(point).union(Box.of(isArea ? Double.MAX_VALUE : point.x, point.y, 0));

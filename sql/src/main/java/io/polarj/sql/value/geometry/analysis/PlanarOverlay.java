@@ -43,13 +43,17 @@ record PlanarOverlay(Budget budget) {
     List<Geometry> results = new ArrayList<>();
     for (List<Geometry> cluster :
         Clusters.of(Stream.concat(a.parts().stream(), b.parts().stream()).toList(), budget)) {
-      List<Geometry> ofFirst = cluster.stream().filter(first::contains).toList();
-      List<Geometry> ofSecond = cluster.stream().filter(part -> !first.contains(part)).toList();
+      EnclosedParts enclosed = new EnclosedParts(cluster, first::contains, budget);
+      List<Geometry> ofFirst = enclosed.rest().stream().filter(first::contains).toList();
+      List<Geometry> ofSecond =
+          enclosed.rest().stream().filter(part -> !first.contains(part)).toList();
+      List<Geometry> ofRest = List.of();
       if (!ofFirst.isEmpty() && !ofSecond.isEmpty()) {
-        results.addAll(applyAtOnce(operation, a.withParts(ofFirst), b.withParts(ofSecond)));
+        ofRest = applyAtOnce(operation, a.withParts(ofFirst), b.withParts(ofSecond));
       } else if (operation.includes(ofSecond.isEmpty(), ofFirst.isEmpty())) {
-        results.addAll(union(cluster));
+        ofRest = union(enclosed.rest());
       }
+      results.addAll(enclosed.complete(operation, ofRest));
     }
     return results;
   }
@@ -157,7 +161,7 @@ record PlanarOverlay(Budget budget) {
     }
   }
 
-  private static double magnitude(Geometry geometry) {
+  static double magnitude(Geometry geometry) {
     Envelope box = geometry.getEnvelopeInternal();
     return DoubleStream.of(box.getMinX(), box.getMaxX(), box.getMinY(), box.getMaxY())
         .map(Math::abs)

@@ -27,6 +27,7 @@ import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.util.AffineTransformation;
 import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
 import org.locationtech.jts.operation.relateng.RelateNG;
+import org.locationtech.jts.operation.relateng.RelatePredicate;
 
 /** Computing one cluster at a time gives the answers of JTS on the whole shapes, in linear work. */
 @NullMarked
@@ -80,14 +81,17 @@ class ClustersTest {
     for (long seed = SEED; seed < SEED + PAIRS; seed++) {
       Random random = new Random(seed * 0x9E3779B97F4A7C15L);
       Geometry a = scattered(random);
-      Geometry b = scattered(random);
+      Geometry b = random.nextBoolean() ? scattered(random) : regions(random);
       for (SetOperation operation : SetOperation.values()) {
         Geometry result = space.combine(operation, new Shape(a, PLANE), new Shape(b, PLANE));
         String call = "seed %d: %s of %s and %s".formatted(seed, operation, a, b);
         assertThat(result.isValid()).as(call).isTrue();
         List<RelateNG> shapes = Stream.of(a, b, result).map(RelateNG::prepare).toList();
         for (Coordinate vertex :
-            Stream.of(a, b).flatMap(g -> Stream.of(g.getCoordinates())).limit(40).toList()) {
+            Stream.of(a, b)
+                .flatMap(g -> Stream.of(g.getCoordinates()))
+                .filter(_ -> random.nextInt(6) == 0)
+                .toList()) {
           // A difference keeps its boundary, so it is probed off the grid.
           boolean closed =
               operation == SetOperation.UNION || operation == SetOperation.INTERSECTION;
@@ -96,7 +100,9 @@ class ClustersTest {
                   ? Geometries.point(vertex.x, vertex.y)
                   : Geometries.point(vertex.x + 0.25, vertex.y + 0.5);
           List<Boolean> covers =
-              shapes.stream().map(shape -> shape.evaluate(probe).isIntersects()).toList();
+              shapes.stream()
+                  .map(shape -> shape.evaluate(probe, RelatePredicate.intersects()))
+                  .toList();
           assertThat(covers.getLast())
               .as(call + " at " + probe)
               .isEqualTo(operation.includes(covers.get(0), covers.get(1)));
@@ -270,6 +276,9 @@ class ClustersTest {
         .isTrue();
     assertThat(space.distance(islands, new Shape(Geometries.point(1.5, 1.75), PLANE)))
         .isEqualTo(0.25);
+    Shape sea = new Shape(part(2, -1, -1, 1e4, 1e4), PLANE);
+    assertThat(space.combine(SetOperation.DIFFERENCE, sea, islands).getArea())
+        .isEqualTo(1e8 - 25_000 * 8);
   }
 
   private Map<String, Long> work(Geometry layout, ReferenceSystem system) {
@@ -344,7 +353,10 @@ class ClustersTest {
 
   /** A valid shape on a grid, whose parts often touch those of another one. */
   private static Geometry scattered(Random random) {
-    int kind = random.nextInt(5);
+    int kind = random.nextInt(6);
+    if (kind == 5) {
+      return Layout.ISLANDS_WITH_LAKES.of(random.nextInt(16, 30));
+    }
     if (kind < 2) {
       return Geometries.FACTORY.buildGeometry(parts(random, kind, 140 - 70 * kind, 30));
     }
@@ -354,6 +366,16 @@ class ClustersTest {
     }
     parts.addAll(kind == 3 ? List.of() : parts(random, random.nextInt(2), 20, 40));
     return Geometries.collection(GeometryType.GEOMCOLLECTION, parts);
+  }
+
+  /** Large areas with a hole, which can overlap, and enclose parts of a scattered shape. */
+  private static Geometry regions(Random random) {
+    Supplier<Geometry> region =
+        () ->
+            part(2, random.nextInt(-5, 20), random.nextInt(-5, 20), 35, 35)
+                .difference(parts(random, 2, 1, 40).getFirst());
+    return Geometries.collection(
+        GeometryType.GEOMCOLLECTION, Stream.generate(region).limit(random.nextInt(1, 3)).toList());
   }
 
   private static Geometry like(Geometry shape, List<Geometry> parts) {
