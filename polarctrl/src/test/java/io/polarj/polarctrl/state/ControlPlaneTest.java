@@ -183,6 +183,8 @@ final class ControlPlaneTest {
     beatAll(3);
     ask(new CreateVolume(++requestId, "data", MIB, MIB - 4096, 3));
     refused(CtrlStatus.INVALID);
+    ask(new CreateVolume(++requestId, "data", MIB, 2L << 40, 3));
+    refused(CtrlStatus.INVALID);
     ask(new CreateVolume(++requestId, " ", MIB, MIB, 3));
     refused(CtrlStatus.INVALID);
     ask(new CreateVolume(++requestId, "data", Long.MAX_VALUE, MIB, 3));

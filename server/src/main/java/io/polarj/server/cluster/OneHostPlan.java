@@ -3,7 +3,9 @@ package io.polarj.server.cluster;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.NodeSpec;
+import io.polarj.server.config.RaftKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.VolumeNeeds;
@@ -93,6 +95,7 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
 
   @Override
   public void checkMachine(boolean created) {
+    checkElection();
     String choose = "choose others with --port";
     if (created) {
       checkPorts(
@@ -105,6 +108,15 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
       long restoredBytes = restored.pending() ? restored.requireFits(settings.volumeBytes()) : 0;
       checkSpace(settings.newClusterBytes() + 3 * restoredBytes);
       new VolumeNeeds(settings).check();
+    }
+  }
+
+  /** Chunks may serve only after an election timeout. */
+  private void checkElection() {
+    if (settings.get(RaftKeys.RAFT_ELECTION).compareTo(START_LIMIT) >= 0) {
+      throw new ConfigurationException(
+          "raft.election must be below the %d s within which a cluster must start"
+              .formatted(START_LIMIT.toSeconds()));
     }
   }
 

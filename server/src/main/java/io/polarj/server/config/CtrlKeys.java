@@ -49,7 +49,8 @@ public final class CtrlKeys {
   public static final Setting<Duration> CTRL_NODE_LOSS =
       SUBJECT.declare(
           "ctrl.node.loss",
-          duration(SECONDS),
+          duration(SECONDS)
+              .where(time -> time.isZero() || time.toSeconds() >= 1, "0 or at least 1s"),
           "1800",
           "Time without a heartbeat before a ChunkServer is marked LOST and its replicas are rebuilt on other servers. 0 disables the timeout.");
   public static final Setting<Integer> CTRL_MOVES_MAX =

@@ -11,6 +11,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.protocol.StorageLimits;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,7 +35,9 @@ public final class VolumeKeys {
   public static final Setting<Long> CHUNK_SIZE =
       SUBJECT.declare(
           "chunk.size",
-          size("1M").where(bytes -> bytes % (1 << 20) == 0, "a multiple of 1M"),
+          size("1M")
+              .where(bytes -> bytes <= StorageLimits.MAX_CHUNK_BYTES, "at most 1T")
+              .where(bytes -> bytes % (1 << 20) == 0, "a multiple of 1M"),
           "1G",
           "Size of a chunk, the unit of replication. Fixed when the cluster is created. The default is 10G if the given volume or disk sizes exceed 2T, and 100G above 20T; volume.size is then rounded up.");
   public static final Setting<StorageMode> STORAGE_MODE =

@@ -299,7 +299,10 @@ public final class ChunkServerRole implements Role {
       if (known) {
         throw new DiskRefused(e.getMessage(), e);
       }
-      throw new StartException("chunkserver " + node + ": cannot create " + file + ": " + e, e);
+      throw new StartException(
+          "chunkserver %d: cannot create %s: %s; check the directory and disk.size"
+              .formatted(node, file, e),
+          e);
     }
   }
 

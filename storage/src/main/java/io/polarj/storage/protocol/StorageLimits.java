@@ -20,6 +20,9 @@ public final class StorageLimits {
   /** The largest single read. */
   public static final int MAX_READ_BYTES = 1 << 20;
 
+  /** The largest chunk. */
+  public static final long MAX_CHUNK_BYTES = 1L << 40;
+
   /** The largest group. */
   public static final int MAX_MEMBERS = 9;
 

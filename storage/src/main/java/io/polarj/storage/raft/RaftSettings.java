@@ -70,7 +70,7 @@ public record RaftSettings(
     return with(builder -> {
       builder.heartbeatMillis = Math.max(1, millis / 4);
       builder.electionMinMillis = millis;
-      builder.electionMaxMillis = millis * 7 / 4;
+      builder.electionMaxMillis = Math.toIntExact(millis * 7L / 4);
     });
   }
 

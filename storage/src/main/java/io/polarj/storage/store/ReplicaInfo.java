@@ -32,7 +32,6 @@ public record ReplicaInfo(
     long origin,
     int originSnapshot,
     List<SnapshotName> names) {
-  private static final long MAX_CHUNK_BYTES = 1L << 40;
 
   /** The metadata of a clone after it has been detached. */
   ReplicaInfo detached() {
@@ -65,7 +64,7 @@ public record ReplicaInfo(
     members = List.copyOf(members);
     names = List.copyOf(names);
     if (chunkBytes <= 0
-        || chunkBytes > MAX_CHUNK_BYTES
+        || chunkBytes > StorageLimits.MAX_CHUNK_BYTES
         || chunkBytes % DiskGeometry.BLOCK_BYTES != 0) {
       throw new IllegalArgumentException(
           "chunk size " + chunkBytes + " is not a multiple of 64 KiB up to 1 TiB");

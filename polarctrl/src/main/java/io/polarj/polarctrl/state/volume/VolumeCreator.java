@@ -519,8 +519,10 @@ public final class VolumeCreator {
     if (request.name().isBlank() || request.name().length() > MAX_NAME_CHARACTERS) {
       return "a volume's name has 1 to " + MAX_NAME_CHARACTERS + " characters";
     }
-    if (request.chunkBytes() <= 0 || request.chunkBytes() % StorageLimits.BLOCK_BYTES != 0) {
-      return "chunk size " + request.chunkBytes() + " is not a multiple of 64 KiB";
+    if (request.chunkBytes() <= 0
+        || request.chunkBytes() > StorageLimits.MAX_CHUNK_BYTES
+        || request.chunkBytes() % StorageLimits.BLOCK_BYTES != 0) {
+      return "chunk size " + request.chunkBytes() + " is not a multiple of 64 KiB up to 1 TiB";
     }
     if (request.sizeBytes() <= 0 || request.sizeBytes() / request.chunkBytes() >= MAX_CHUNKS) {
       return "size " + request.sizeBytes() + ": a volume has 1 to " + MAX_CHUNKS + " chunks";
