@@ -35,7 +35,8 @@ public final class VolumeAdmin implements AutoCloseable {
   /** Longer than ChunkServers need to report to a PolarCtrl that has just started. */
   private static final Duration BLOCKED_LIMIT = Duration.ofSeconds(5);
 
-  private static final Pattern TRANSIENT = Pattern.compile("try again|is still growing");
+  private static final Pattern TRANSIENT =
+      Pattern.compile("try again|is still growing|is being moved");
   private static final long POLL_NANOS = 50_000_000L;
 
   /** A volume's JSON also has the earlier names of some fields. */
@@ -120,7 +121,7 @@ public final class VolumeAdmin implements AutoCloseable {
     }
   }
 
-  /** PolarCtrl refuses a snapshot operation during another one, and while the volume grows. */
+  /** PolarCtrl refuses a snapshot operation during another one, a growth or a move. */
   private JsonNode change(String path, Map<String, String> body) {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (true) {
@@ -142,7 +143,7 @@ public final class VolumeAdmin implements AutoCloseable {
 
   public void cloneSnapshot(int number, String name) {
     try {
-      ctrl.post(SNAPSHOTS + "/" + number + "/clone", Map.of("name", name));
+      change(SNAPSHOTS + "/" + number + "/clone", Map.of("name", name));
     } catch (StartException e) {
       requireSnapshot(number);
       throw e;

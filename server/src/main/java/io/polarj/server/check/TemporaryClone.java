@@ -7,6 +7,7 @@ import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * A writable clone of a running cluster's volume, deleted with its snapshot when the command ends.
@@ -31,19 +32,26 @@ final class TemporaryClone implements AutoCloseable {
   String create() {
     delete(other -> other.startsWith(LABEL) && owner.isAbandoned(other));
     int snapshot = admin.takeSnapshot(label).number();
-    admin.cloneSnapshot(snapshot, volume(snapshot));
+    String volume = prefix(snapshot);
+    while (admin.hasVolume(volume)) {
+      volume += "_";
+    }
+    admin.cloneSnapshot(snapshot, volume);
     admin.degradation().ifPresent(System.err::println);
-    return volume(snapshot);
+    return volume;
   }
 
-  private static String volume(int snapshot) {
+  private static String prefix(int snapshot) {
     return "check-" + snapshot;
   }
 
   private synchronized void delete(Predicate<String> labels) {
     for (SnapshotView snapshot : admin.snapshots()) {
-      if (labels.test(snapshot.name()) && !snapshot.clones().isEmpty()) {
-        admin.deleteVolume(volume(snapshot.number()));
+      if (labels.test(snapshot.name())) {
+        Pattern.compile("'(" + prefix(snapshot.number()) + "_*)'")
+            .matcher(snapshot.clones())
+            .results()
+            .forEach(clone -> admin.deleteVolume(clone.group(1)));
       }
     }
     admin.deleteSnapshots(labels);

@@ -59,7 +59,7 @@ final class OracleTest {
   }
 
   @Test
-  void aBranchIsDeletedWithoutOtherSnapshotsOfItsLabel() throws Exception {
+  void commandsLeaveTheOperatorsSnapshotsAndVolumesOfTheSameNames() throws Exception {
     try (Workspace workspace = new Workspace();
         Estate estate =
             new Estate(
@@ -77,6 +77,12 @@ final class OracleTest {
       assertThat(site.snapshots("db"))
           .map(each -> each.path("number").asInt())
           .containsExactly(1, 3);
+
+      call.then("ctl snapshot clone").subject("db").subject(1).subject("check-4").require(site);
+      call.then("check").require(site);
+      assertThat(site.list("/v1/volumes"))
+          .map(each -> each.path("name").asText())
+          .containsExactlyInAnyOrder("db", "check-4");
     }
   }
 
