@@ -171,10 +171,19 @@ public final class ReportedTypes {
     return argument instanceof SqlLiteral literal ? Expressions.constant(literal) : null;
   }
 
+  /** LEAST and GREATEST compare documents as text, and return that. */
+  private ReportedType extreme(Call call) {
+    ReportedType common = CommonType.of(call.arguments(), collation(call.values()));
+    return common.code() == Code.JSON
+        ? call.string(ReportedType.MAX_LENGTH / 4).with(Code.VARCHAR)
+        : common;
+  }
+
   private ReportedType of(Call call) {
     List<ReportedType> arguments = call.arguments();
     return switch (call.name()) {
-      case "COALESCE", "IFNULL", "LEAST", "GREATEST" -> common(arguments, call.values());
+      case "COALESCE", "IFNULL" -> common(arguments, call.values());
+      case "LEAST", "GREATEST" -> extreme(call);
       case "IF" -> common(arguments.subList(1, 3), call.values());
       case "LAG", "LEAD" ->
           common(
