@@ -81,3 +81,17 @@ ANALYZE TABLE pair;
 = planner.pair | analyze | status | OK
 UNLOCK TABLES;
 = rows 0
+
+# A floating-point sum adds in the order of the index that serves its groups.
+CREATE TABLE posting (id INT PRIMARY KEY, account INT, day INT, amount DOUBLE, KEY (account, day, amount));
+= rows 0
+INSERT INTO posting VALUES (1, 1, 3, 0.1), (2, 1, 2, 0.2), (3, 1, 1, 0.3);
+= rows 3
+SELECT account, SUM(amount) AS total FROM posting GROUP BY account;
+= account | total
+= 1 | 0.6
+INSERT INTO posting WITH RECURSIVE n (i) AS (SELECT 4 UNION ALL SELECT i + 1 FROM n WHERE i < 250) SELECT i, i, i, i FROM n;
+= rows 247
+SELECT account, SUM(amount) AS total FROM posting GROUP BY account HAVING total < 1;
+= account | total
+= 1 | 0.6

@@ -31,6 +31,12 @@ final class AggregatePlanner {
   /** Up to this many rows, sorting the duplicates too costs less than hashing every row. */
   private static final int MAX_SORTED_DISTINCT_ROWS = 1000;
 
+  /** A plan of this cost ends within milliseconds. */
+  private static final double NEGLIGIBLE_COST = 20_000;
+
+  /** Lookups multiply the cost of a scan by less. A costlier plan also reads further rows. */
+  private static final double MAX_LOOKUP_FACTOR = 5;
+
   private final LevelPlanner planner;
 
   AggregatePlanner(LevelPlanner planner) {
@@ -78,7 +84,9 @@ final class AggregatePlanner {
 
   /**
    * Aggregates a table in index order if that order costs nothing, and returns null otherwise.
-   * Hashing is faster than looking up every row through a secondary index.
+   * Hashing is faster than looking up every row through a secondary index. The last digits of a
+   * floating-point sum depend on the order of its rows, so it takes the index, as MySQL does, also
+   * where the lookups are negligible.
    */
   private Planned streamed(Aggregate aggregate, double inputCost, double rows, Request request) {
     if (!readsOneTable(aggregate.getInput())) {
@@ -89,7 +97,15 @@ final class AggregatePlanner {
     Planned input =
         planner.plan(
             aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
-    if (!input.ordered() || input.cost() > inputCost) {
+    double maxCost = inputCost;
+    if (inputCost < NEGLIGIBLE_COST
+        && aggregate.getAggCallList().stream().anyMatch(Aggregates::roundsByOrder)) {
+      maxCost = Math.min(NEGLIGIBLE_COST, MAX_LOOKUP_FACTOR * inputCost);
+      if (!input.ordered()) { // For the first row alone, an index is cheaper than a sort.
+        input = planner.plan(aggregate.getInput(), new Request(needs, List.of(), order, 1));
+      }
+    }
+    if (!input.ordered() || input.cost() > maxCost) {
       return null;
     }
     AggregateNode plain = aggregateNode(aggregate, aggregate.getGroupSet(), input.node(), rows);
