@@ -28,6 +28,8 @@ public final class Backend {
   private final Member member;
   private final Role role;
   private volatile Long failedAtNanos;
+  private boolean wasCutOff;
+  private long cutOffSinceNanos;
   volatile State state = State.PAUSED;
 
   /** The number of sessions that have a command running or a transaction open here. */
@@ -58,6 +60,17 @@ public final class Backend {
   boolean backsOff(long nowNanos) {
     long backoff = primary() ? PRIMARY_BACKOFF_NANOS : REPLICA_BACKOFF_NANOS;
     return failedAtNanos != null && nowNanos - failedAtNanos < backoff;
+  }
+
+  /**
+   * Records whether a replica is cut off now, and returns for how long. Only one thread calls it.
+   */
+  long cutOffNanos(boolean cutOff, long nowNanos) {
+    if (!cutOff || !wasCutOff) {
+      cutOffSinceNanos = nowNanos;
+    }
+    wasCutOff = cutOff;
+    return nowNanos - cutOffSinceNanos;
   }
 
   void failed(long nowNanos) {

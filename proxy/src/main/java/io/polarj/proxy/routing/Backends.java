@@ -17,6 +17,12 @@ public final class Backends {
   /** An active PolarCtrl sends at least two views in this time. */
   static final long STALE_VIEW_NANOS = 600_000_000L;
 
+  /**
+   * A replica that has no lease for this long, although a primary serves, counts as lost. Its reads
+   * would otherwise wait for failover.read.wait. After a failover, it attaches again much sooner.
+   */
+  static final long CUT_OFF_NANOS = 500_000_000L;
+
   private final long primaryWaitNanos;
   private final Set<String> reportReplicas;
   private final LongAdder primaryCommands = new LongAdder();
@@ -61,13 +67,19 @@ public final class Backends {
     if (primary != null) {
       primary.state = view.servingPrimary().isPresent() ? State.SERVING : State.PAUSED;
     }
-    updateReplicas(view);
+    updateReplicas(view, nowNanos);
   }
 
-  private void updateReplicas(TopologyView view) {
+  private void updateReplicas(TopologyView view, long nowNanos) {
     List<Backend> next = new ArrayList<>(replicas);
     for (Backend replica : next) {
-      replica.state = replicaState(view, replica.member());
+      boolean cutOff =
+          view.servingPrimary().isPresent()
+              && view.states().get(replica.member().name()) == MemberState.JOINING;
+      replica.state =
+          replica.cutOffNanos(cutOff, nowNanos) > CUT_OFF_NANOS
+              ? State.GONE
+              : replicaState(view, replica.member());
     }
     next.removeIf(replica -> replica.state == State.GONE);
     for (Member member : view.topology().members()) {
