@@ -194,7 +194,11 @@ class ArchitectureTest {
   void productionCodeNeverUsesTheSimulatedPlatform() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.polarj.sim..", "io.polarj.platform.sim..", "io.polarj.bench..")
+        .resideOutsideOfPackages(
+            "io.polarj.sim..",
+            "io.polarj.platform.sim..",
+            "io.polarj.bench..",
+            "io.polarj.tools.sim..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.polarj.platform.sim..")
@@ -380,7 +384,8 @@ class ArchitectureTest {
             "io.polarj.platform.net..",
             "io.polarj.sql.protocol..",
             "io.polarj.proxy..",
-            "io.polarj.server..")
+            "io.polarj.server..",
+            "io.polarj.tools.sim..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")

@@ -1,6 +1,7 @@
 package io.polarj.tools;
 
 import io.polarj.sim.SimCommand;
+import io.polarj.tools.sim.DatabaseCommand;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "sim",
     mixinStandardHelpOptions = true,
     description = "Run or replay seeded fault scenarios on simulated disks, networks and clocks.",
+    subcommands = DatabaseCommand.class,
     footer = SimCommand.USAGE)
 final class SimulationCommand implements Callable<Integer> {
   @Parameters(

@@ -135,7 +135,7 @@ public final class SimDisk implements BlockDevice {
   public void discard(long offset, long bytes, IoCallback done) {
     List<SimDiskImage.Version> versions = new ArrayList<>();
     for (long at = offset; at < offset + bytes; at += SimDiskImage.SECTOR) {
-      versions.add(image.write(at / SimDiskImage.SECTOR, new byte[SimDiskImage.SECTOR]));
+      versions.add(image.write(at / SimDiskImage.SECTOR, SimDiskImage.ZEROS));
     }
     finish(done, () -> versions.forEach(SimDiskImage.Version::completed));
   }

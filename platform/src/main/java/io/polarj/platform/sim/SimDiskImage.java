@@ -16,7 +16,7 @@ import java.util.TreeMap;
 public final class SimDiskImage {
   static final int SECTOR = 4096;
   private static final int TEAR_UNIT = 512;
-  private static final byte[] ZEROS = new byte[SECTOR];
+  static final byte[] ZEROS = new byte[SECTOR];
 
   private final long size;
   private final RandomStream random;

@@ -158,7 +158,8 @@ public final class Networks {
     }
   }
 
-  private static CodecRegistry codecs() {
+  /** The codecs of all protocols between roles. */
+  public static CodecRegistry codecs() {
     return new CodecRegistry(
         new StorageCodec(),
         new RaftCodec(),

@@ -20,19 +20,19 @@ import org.jspecify.annotations.NullMarked;
  * One thread starts, suspends and closes them.
  */
 @NullMarked
-final class ClientThreads implements AutoCloseable {
+public final class ClientThreads implements AutoCloseable {
   private static final Duration MIN_RECONNECT_DELAY = Duration.ofMillis(20);
 
-  interface Operation {
+  public interface Operation {
     void run() throws SQLException;
   }
 
-  interface Workload {
+  public interface Workload {
     /** Prepares a new connection, and returns the operation to repeat on it. */
     Operation open(Statement statement) throws SQLException;
   }
 
-  record Client(String label, SqlPort port, Progress progress) {
+  public record Client(String label, SqlPort port, Progress progress) {
     @Override
     public String toString() {
       return label + " at " + port;
@@ -47,7 +47,7 @@ final class ClientThreads implements AutoCloseable {
   private volatile boolean closed;
 
   /** Clients with the same label share the counts of their errors. */
-  Client start(String label, SqlPort port, Duration thinkTime, Workload workload) {
+  public Client start(String label, SqlPort port, Duration thinkTime, Workload workload) {
     Client client = new Client(label, port, new Progress(System.nanoTime()));
     clients.add(client);
     threads.add(
@@ -90,7 +90,7 @@ final class ClientThreads implements AutoCloseable {
   }
 
   /** Waits until each of these clients has begun and completed another operation. */
-  void awaitProgress(List<Client> some) {
+  public void awaitProgress(List<Client> some) {
     long since = System.nanoTime();
     Waits.until(
         () -> "no progress of %s; client errors: %s".formatted(stalled(some, since), errors),
@@ -102,22 +102,22 @@ final class ClientThreads implements AutoCloseable {
   }
 
   /** Returns when no operation runs. The connections stay open. */
-  void suspend() {
+  public void suspend() {
     suspended = true;
     Waits.until(() -> "no reply for " + busy, busy::isEmpty);
   }
 
   /** Pauses are measured from here on. */
-  void resume() {
+  public void resume() {
     clients.forEach(client -> client.progress().restart(System.nanoTime()));
     suspended = false;
   }
 
-  List<Client> all() {
+  public List<Client> all() {
     return List.copyOf(clients);
   }
 
-  Map<String, Long> errors() {
+  public Map<String, Long> errors() {
     return errors;
   }
 

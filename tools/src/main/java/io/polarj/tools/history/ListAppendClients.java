@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 
 /** JDBC clients that append to lists and read them, and record it all. */
-final class ListAppendClients implements AutoCloseable {
+public final class ListAppendClients implements AutoCloseable {
   /** The clients work on this many keys at a time. */
   private static final int ACTIVE_KEYS = 16;
 
@@ -48,7 +48,7 @@ final class ListAppendClients implements AutoCloseable {
   private volatile long newestCommitId;
 
   /** Creates the table. */
-  ListAppendClients(SqlPort primary, boolean lsm) {
+  public ListAppendClients(SqlPort primary, boolean lsm) {
     this.primary = primary;
     primary.execute("CREATE DATABASE IF NOT EXISTS trial");
     primary.execute(
@@ -70,7 +70,7 @@ final class ListAppendClients implements AutoCloseable {
         });
   }
 
-  Client writeToProxy(SqlPort port, Duration thinkTime) {
+  public Client writeToProxy(SqlPort port, Duration thinkTime) {
     return threads.start(
         "write on a proxy", port, thinkTime, each -> writer(each, History.UNKNOWN_SERVER));
   }
@@ -79,14 +79,14 @@ final class ListAppendClients implements AutoCloseable {
    * Starts a writer with autocommit and keys of its own. It waits for no other client's locks, so
    * its pauses are the cluster's.
    */
-  Client probe(SqlPort port, Duration thinkTime) {
+  public Client probe(SqlPort port, Duration thinkTime) {
     long range = KEY_RANGE * ++probes;
     return threads.start(
         "autocommit on a proxy", port, thinkTime, statement -> () -> autocommit(statement, range));
   }
 
   /** Starts a strict and an eventual reader. {@code role} labels their errors. */
-  List<Client> readFrom(String role, SqlPort port, Duration thinkTime) {
+  public List<Client> readFrom(String role, SqlPort port, Duration thinkTime) {
     List<Client> both =
         List.of(
             threads.start("read on " + role, port, thinkTime, each -> reader(each, port, true)),
@@ -203,7 +203,7 @@ final class ListAppendClients implements AutoCloseable {
   }
 
   /** Checks the history so far against the primary's lists, and returns them. No client may run. */
-  Map<Long, List<Long>> check() {
+  public Map<Long, List<Long>> check() {
     long start = System.nanoTime();
     Map<Long, List<Long>> lists = contents(primary);
     List<String> findings = HistoryChecker.check(history, lists);
@@ -222,7 +222,7 @@ final class ListAppendClients implements AutoCloseable {
     return history;
   }
 
-  ClientThreads threads() {
+  public ClientThreads threads() {
     return threads;
   }
 
@@ -230,7 +230,7 @@ final class ListAppendClients implements AutoCloseable {
     return List.copyOf(readers);
   }
 
-  long commits() {
+  public long commits() {
     return commits.get();
   }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The successes of one client, and the longest pause between them. Thread-safe. */
 @NullMarked
-final class Progress {
+public final class Progress {
   private long lastStartNanos;
   private long lastEndNanos;
   private long longestPauseNanos;
@@ -15,7 +15,7 @@ final class Progress {
   }
 
   /** Forgets the earlier pauses. */
-  synchronized void restart(long nowNanos) {
+  public synchronized void restart(long nowNanos) {
     lastStartNanos = nowNanos;
     lastEndNanos = nowNanos;
     longestPauseNanos = 0;
@@ -28,12 +28,12 @@ final class Progress {
   }
 
   /** Whether an operation that began after this time has succeeded. */
-  synchronized boolean succeededAfter(long nanos) {
+  public synchronized boolean succeededAfter(long nanos) {
     return lastStartNanos - nanos > 0;
   }
 
   /** Includes a pause that has not ended yet. */
-  synchronized Duration longestPause(long nowNanos) {
+  public synchronized Duration longestPause(long nowNanos) {
     return Duration.ofNanos(Math.max(longestPauseNanos, nowNanos - lastEndNanos));
   }
 }

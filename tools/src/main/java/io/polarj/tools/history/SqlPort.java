@@ -11,11 +11,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** A client port of a cluster, with root's password. */
 @NullMarked
-record SqlPort(String host, int port, String password) {
+public record SqlPort(String host, int port, String password) {
   /** A lost host closes no connections, so only its missing keepalive replies show the loss. */
   private static final String KEEPALIVE = "?tcpKeepIdle=3&tcpKeepInterval=1&tcpKeepCount=5";
 
-  interface Work<T> {
+  public interface Work<T> {
     T run(Statement statement) throws SQLException;
   }
 
@@ -36,7 +36,7 @@ record SqlPort(String host, int port, String password) {
   }
 
   /** Repeats the work after errors, since a slow machine can cause a timeout or a failover. */
-  <T> T retry(Work<T> work) {
+  public <T> T retry(Work<T> work) {
     return Waits.retry(
         "statements at " + this + " keep failing",
         () -> {
@@ -50,7 +50,7 @@ record SqlPort(String host, int port, String password) {
   }
 
   /** Runs an idempotent statement. */
-  void execute(String sql) {
+  public void execute(String sql) {
     var _ = retry(statement -> statement.execute(sql));
   }
 

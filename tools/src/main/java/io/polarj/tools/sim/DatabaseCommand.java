@@ -1,0 +1,157 @@
+package io.polarj.tools.sim;
+
+import io.polarj.platform.disk.Directories;
+import io.polarj.tools.sim.cluster.Fault;
+import io.polarj.tools.sim.cluster.Mutant;
+import io.polarj.tools.sim.cluster.Plan;
+import io.polarj.tools.sim.cluster.Simulation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code polarj sim database}. Its exit codes are those of {@code polarj sim}. */
+@Command(
+    name = "database",
+    mixinStandardHelpOptions = true,
+    description = "Simulate a whole cluster with SQL clients and faults, under one seed.",
+    subcommands = {DatabaseCommand.Run.class, DatabaseCommand.Replay.class})
+@NullMarked
+public final class DatabaseCommand {
+  private static final int FAILED = 1;
+  private static final int NOT_DETERMINISTIC = 3;
+
+  /** The options that decide a run. */
+  static final class PlanOptions {
+    @Option(names = "--seed", paramLabel = "N", description = "The seed, or the first one.")
+    private long seed = 1;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Rounds of faults for each seed.")
+    private int rounds = 25;
+
+    @Option(
+        names = "--faults",
+        split = ",",
+        paramLabel = "FAULT",
+        description = "Only these faults, from: ${COMPLETION-CANDIDATES}.")
+    private List<Fault> faults = new ArrayList<>();
+
+    @Option(
+        names = "--mutant",
+        paramLabel = "NAME",
+        description = "A bug to plant, from: ${COMPLETION-CANDIDATES}.")
+    private Mutant mutant = Mutant.NONE;
+
+    Plan plan(int offset) {
+      return new Plan(seed + offset, rounds, faults, mutant);
+    }
+  }
+
+  @Command(
+      name = "run",
+      mixinStandardHelpOptions = true,
+      showDefaultValues = true,
+      description = "Run seeds, each in a JVM of its own, and print a verdict for each.")
+  static final class Run implements Callable<Integer> {
+    @Mixin private PlanOptions options = new PlanOptions();
+
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of consecutive seeds.")
+    private int seeds = 1;
+
+    @Option(names = "--threads", paramLabel = "N", description = "Number of concurrent seeds.")
+    private int threads = 1;
+
+    @Option(names = "--twice", description = "Run each seed twice, and compare the verdicts.")
+    private boolean twice;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+      return inTemporaryDirectory(this::runAll);
+    }
+
+    private int runAll(SeedJvms jvms) throws InterruptedException, ExecutionException {
+      long start = System.nanoTime();
+      int status = 0;
+      long failovers = 0;
+      try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
+        List<Future<List<Verdict>>> results = new ArrayList<>();
+        for (int i = 0; i < seeds; i++) {
+          Plan plan = options.plan(i);
+          results.add(pool.submit(() -> run(jvms, plan)));
+        }
+        for (int i = 0; i < seeds; i++) {
+          List<Verdict> verdicts = results.get(i).get();
+          status = Math.max(status, report(options.plan(i), verdicts));
+          failovers += verdicts.getFirst().figure("failovers");
+        }
+      }
+      double minutes = (System.nanoTime() - start) / 60e9;
+      System.out.printf(
+          "%d seeds, %d failovers, %.1f failovers per minute%n",
+          seeds, failovers, failovers / minutes);
+      return status;
+    }
+
+    /** Returns the distinct verdicts. */
+    private List<Verdict> run(SeedJvms jvms, Plan plan) throws IOException, InterruptedException {
+      Verdict first = jvms.run(Simulation.class, plan, false, _ -> {});
+      Verdict second = twice ? jvms.run(Simulation.class, plan, false, _ -> {}) : first;
+      return first.equals(second) ? List.of(first) : List.of(first, second);
+    }
+
+    private static int report(Plan plan, List<Verdict> verdicts) {
+      verdicts.forEach(verdict -> System.out.println("seed " + plan.seed() + ": " + verdict));
+      if (verdicts.size() > 1) {
+        System.out.println("  not deterministic; compare the traces of two replays");
+      } else if (verdicts.getFirst().passed()) {
+        return 0;
+      }
+      System.out.println("  polarj sim database replay " + plan.options());
+      return verdicts.size() > 1 ? NOT_DETERMINISTIC : FAILED;
+    }
+  }
+
+  @Command(
+      name = "replay",
+      mixinStandardHelpOptions = true,
+      showDefaultValues = true,
+      description = "Run one seed, and print the logs of all its processes in virtual time.")
+  static final class Replay implements Callable<Integer> {
+    @Mixin private PlanOptions options = new PlanOptions();
+
+    @Option(names = "--debug", description = "Also print debug lines. The run stays the same.")
+    private boolean debug;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+      return inTemporaryDirectory(jvms ->
+          jvms.run(Simulation.class, options.plan(0), debug, System.out::println).passed()
+              ? 0
+              : FAILED);
+    }
+  }
+
+  private interface Work {
+    int run(SeedJvms jvms) throws IOException, InterruptedException, ExecutionException;
+  }
+
+  private static int inTemporaryDirectory(Work work)
+      throws IOException, InterruptedException, ExecutionException {
+    Path directory = Files.createTempDirectory("polarj-sim");
+    try {
+      return work.run(new SeedJvms(directory));
+    } finally {
+      Directories.delete(directory);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.polarj.tools.sim;
+
+import io.polarj.platform.disk.Directories;
+import io.polarj.tools.sim.cluster.Plan;
+import io.polarj.tools.sim.cluster.Simulation;
+import io.polarj.tools.sim.os.SimOs;
+import io.polarj.tools.sim.rewrite.JdkPatch;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs each seed in a new JVM, because static fields would carry one run's state into the next. The
+ * JVMs share a directory with the rewritten classes. Thread-safe.
+ */
+@NullMarked
+final class SeedJvms {
+  /** The sizes that PolarJ derives from its machine are the same everywhere. */
+  private static final List<String> OPTIONS =
+      List.of(
+          "-Xmx2g",
+          "-Xmn256m",
+          "-Xms768m",
+          "-Xss16m",
+          "-XX:MaxDirectMemorySize=16g",
+          "-XX:ActiveProcessorCount=2",
+          "-XX:+UseSerialGC",
+          "-XX:MetaspaceSize=256m",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:-UsePerfData",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:ReservedCodeCacheSize=200m",
+          "-XX:-OmitStackTraceInFastThrow",
+          "--enable-native-access=ALL-UNNAMED",
+          "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow",
+          "-Duser.timezone=UTC",
+          "-Duser.language=en",
+          "-Duser.country=US",
+          "-Djava.io.tmpdir=.",
+          "-Dcom.mysql.cj.disableAbandonedConnectionCleanup=true",
+          "-Dio.netty.allocator.type=unpooled",
+          "-Dio.netty.jfr.enabled=false",
+          "-Dio.netty.leakDetection.level=disabled");
+
+  private final Path directory;
+  private final Path classes;
+  private final List<String> patchOptions;
+
+  SeedJvms(Path directory) throws IOException {
+    this.directory = directory.toAbsolutePath();
+    classes = Files.createDirectories(this.directory.resolve("classes"));
+    patchOptions = JdkPatch.write(directory.resolve("java.base"));
+  }
+
+  /**
+   * Runs a program, and passes each line of its output to {@code trace}.
+   *
+   * @param program has a static method like {@link Simulation#run}
+   */
+  Verdict run(Class<?> program, Plan plan, boolean debug, Consumer<String> trace)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    Stream.of(OPTIONS, SimOs.JVM_OPTIONS, patchOptions).forEach(command::addAll);
+    command.addAll(List.of("-cp", classPath(), SeedMain.class.getName(), program.getName()));
+    command.addAll(List.of(plan.encode(), classes.toString(), String.valueOf(debug)));
+    Path own = Files.createTempDirectory(directory, "run");
+    Process jvm =
+        new ProcessBuilder(command).directory(own.toFile()).redirectErrorStream(true).start();
+    try (BufferedReader output = jvm.inputReader()) {
+      String last = "";
+      for (String line; (line = output.readLine()) != null; last = line) {
+        trace.accept(line);
+      }
+      int status = jvm.waitFor();
+      return new Verdict(status == 0 ? last : "FAILED with exit status " + status + ": " + last);
+    } finally {
+      jvm.destroyForcibly().waitFor();
+      Directories.delete(own);
+    }
+  }
+
+  private static String classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .map(entry -> Path.of(entry).toAbsolutePath().toString())
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+}

@@ -1,0 +1,26 @@
+package io.polarj.tools.sim;
+
+import io.polarj.tools.sim.cluster.Plan;
+import io.polarj.tools.sim.rewrite.RewritingLoader;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/** The main class of a seed's JVM. The last line of its output is the {@link Verdict}. */
+@NullMarked
+final class SeedMain {
+  private SeedMain() {}
+
+  /** Takes the program, the encoded plan, the cache of rewritten classes, and the debug flag. */
+  public static void main(String[] arguments) throws ReflectiveOperationException {
+    String plan = arguments[1];
+    ClassLoader loader = new RewritingLoader(Plan.decode(plan).rules(), Path.of(arguments[2]));
+    Watchdog.start();
+    Thread.currentThread().setContextClassLoader(loader);
+    Method run =
+        loader.loadClass(arguments[0]).getDeclaredMethod("run", String.class, boolean.class);
+    run.setAccessible(true);
+    System.out.println(run.invoke(null, plan, Boolean.parseBoolean(arguments[3])));
+    Runtime.getRuntime().halt(0);
+  }
+}

@@ -1,0 +1,108 @@
+package io.polarj.tools.sim.cluster;
+
+import io.polarj.platform.random.RandomStream;
+import io.polarj.tools.sim.cluster.Host.Role;
+import io.polarj.tools.sim.os.Machine;
+import io.polarj.tools.sim.os.SimProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** What can happen to a host, the victim. {@link Cluster#repair} ends it. */
+@NullMarked
+public enum Fault {
+  KILL_NODE,
+  KILL_CHUNKSERVER,
+  KILL_PROXY,
+  KILL_POLARCTRL,
+  POWER_LOSS,
+  POWER_LOSS_EVERYWHERE,
+  FREEZE_NODE,
+  FREEZE_HOST,
+  SWITCHOVER,
+  /** The victim's packets reach no other machine of the cluster. */
+  DROP_OUTGOING,
+  DROP_INCOMING,
+  /** A one-way partition between the victim and one other machine. */
+  DROP_LINK,
+  /** The node loses PolarCtrl and the other nodes, but keeps its storage and its clients. */
+  ISOLATE_NODE,
+  PACKET_LOSS,
+  SLOW_DISK,
+  /** The disks of the victim and of some other hosts have no free space. */
+  FULL_DISK,
+  /** The wall clock steps by up to a day, and both clocks change their rate by up to 2%. */
+  CLOCK_JUMP;
+
+  private static final long DAY_MILLIS = 86_400_000;
+
+  boolean isOneWayPartition() {
+    return this == DROP_OUTGOING || this == DROP_INCOMING || this == DROP_LINK;
+  }
+
+  /** Returns the details for the trace. Only a freeze depends on the duration. */
+  String inject(Cluster cluster, Host victim, Duration duration, RandomStream random) {
+    Machine machine = victim.machine();
+    List<Machine> others =
+        Stream.concat(cluster.hosts().stream().map(Host::machine), Stream.of(cluster.ctrlMachine()))
+            .filter(other -> other != machine)
+            .toList();
+    switch (this) {
+      case KILL_NODE -> {
+        victim.process(Role.NODE).kill();
+        cluster.reportExit(victim);
+      }
+      case KILL_CHUNKSERVER -> victim.process(Role.CHUNKSERVER).kill();
+      case KILL_PROXY -> victim.process(Role.PROXY).kill();
+      case KILL_POLARCTRL -> cluster.ctrlMachine().processes().forEach(SimProcess::kill);
+      case POWER_LOSS -> victim.cutPower();
+      case POWER_LOSS_EVERYWHERE -> cluster.hosts().forEach(Host::cutPower);
+      case FREEZE_NODE -> victim.process(Role.NODE).freeze(duration);
+      case FREEZE_HOST -> machine.processes().forEach(process -> process.freeze(duration));
+      case SWITCHOVER -> cluster.requestSwitchover();
+      case DROP_OUTGOING -> others.forEach(to -> cluster.tcp().lose(machine, to, _ -> true, 1));
+      case DROP_INCOMING -> others.forEach(from -> cluster.tcp().lose(from, machine, _ -> true, 1));
+      case DROP_LINK -> {
+        Machine other = others.get(random.nextInt(others.size()));
+        List<Machine> path = random.chance(0.5) ? List.of(machine, other) : List.of(other, machine);
+        cluster.tcp().lose(path.getFirst(), path.getLast(), _ -> true, 1);
+        return "from " + path.getFirst() + " to " + path.getLast();
+      }
+      case ISOLATE_NODE -> {
+        int ctrl = cluster.identity().polarCtrl().port();
+        int nodes = cluster.identity().announcer().port();
+        others.forEach(to -> cluster.tcp().lose(machine, to, p -> p == ctrl || p == nodes, 1));
+      }
+      case PACKET_LOSS -> {
+        int percent = 1 + random.nextInt(10);
+        others.forEach(to -> cluster.tcp().lose(machine, to, _ -> true, percent / 100.0));
+        return percent + "%";
+      }
+      case SLOW_DISK -> {
+        Duration latency = Duration.ofMillis(5L << random.nextInt(8));
+        victim.disk().latency(latency);
+        return latency.toMillis() + " ms";
+      }
+      case FULL_DISK -> {
+        List<Host> full =
+            cluster.hosts().stream().filter(host -> host == victim || random.chance(0.5)).toList();
+        full.forEach(host -> host.disk().full(true));
+        return full.toString();
+      }
+      case CLOCK_JUMP -> {
+        long millis = (random.nextLong(2 * DAY_MILLIS) - DAY_MILLIS) >> random.nextInt(16);
+        machine.stepWallClock(millis);
+        machine.drift(random.nextInt(41) - 20);
+        return millis + " ms";
+      }
+    }
+    return "";
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,55 @@
+package io.polarj.tools.sim.cluster;
+
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.instance.EngineBounds;
+import io.polarj.tools.sim.rewrite.Redirect;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/** A bug that the rewriter plants, to show that the simulation detects it. */
+@NullMarked
+public enum Mutant {
+  NONE,
+  /** A commit is acknowledged before its redo is durable (E2). */
+  NO_DURABILITY_WAIT,
+  /** A promoted node serves while its predecessor may still have a lease (H1). */
+  NO_LEASE_WAIT,
+  /** The primary flushes pages that are ahead of its replicas (R3). */
+  NO_FLUSH_BOUND,
+  /** Purge ignores the snapshots on replicas (R5). */
+  EARLY_PURGE;
+
+  private static final String REPLICATION = "io/polarj/replication/primary/PrimaryReplication";
+
+  List<Redirect> redirects() {
+    return switch (this) {
+      case NONE -> List.of();
+      case NO_DURABILITY_WAIT ->
+          List.of(
+              Redirect.omit("io/polarj/engine/redo/LogWriter", "waitDurable")
+                  .in("io/polarj/engine/trx/EngineTransaction"));
+      case NO_LEASE_WAIT ->
+          List.of(
+              Redirect.omit("io/polarj/replication/ReplicationSettings", "takeoverNanos")
+                  .in("io/polarj/replication/failover/NodeAgent"));
+      case NO_FLUSH_BOUND ->
+          List.of(
+              Redirect.of("io/polarj/engine/instance/EngineBounds", "flushBound", Mutant.class)
+                  .in(REPLICATION));
+      case EARLY_PURGE ->
+          List.of(
+              Redirect.omit("io/polarj/engine/trx/PurgeHorizon", "addRemoteHold").in(REPLICATION));
+    };
+  }
+
+  /** The code of {@link #NO_FLUSH_BOUND}. */
+  public static void flushBound(EngineBounds bounds, FlushBound ignored) {
+    bounds.flushBound(FlushBound.NONE);
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,55 @@
+package io.polarj.tools.sim.cluster;
+
+import io.polarj.platform.random.RandomStream;
+import io.polarj.tools.sim.os.Machine;
+import io.polarj.tools.sim.os.SimOs;
+import io.polarj.tools.sim.os.Tcp;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one {@link Scenario} among rewritten classes, and prints its trace. */
+@NullMarked
+public final class Simulation {
+  private final Plan plan;
+  private final SimOs os;
+  private final Tcp tcp;
+  private @Nullable Scenario scenario;
+
+  private Simulation(Plan plan) {
+    this.plan = plan;
+    os = new SimOs(plan.seed());
+    tcp = new Tcp(os.scheduler(), new RandomStream(plan.seed()).split("tcp"));
+  }
+
+  /** Returns the verdict, which is one line and begins with {@code ok} or {@code FAILED}. */
+  public static String run(String encodedPlan, boolean debug) {
+    return new Simulation(Plan.decode(encodedPlan)).run(debug);
+  }
+
+  private String run(boolean debug) {
+    Trace.install(os, debug);
+    Machine clients = tcp.attach(new Machine(os, "clients", "127.0.0.10"));
+    Optional<SimOs.Failure> failure =
+        os.run(
+            clients.start("operator"),
+            () -> {
+              scenario = new Scenario(os, tcp, plan);
+              scenario.run();
+            });
+    String figures =
+        "hash=%016x events=%d virtual=%ds %s"
+            .formatted(
+                os.scheduler().traceHash(),
+                os.scheduler().delivered(),
+                os.scheduler().nowNanos() / 1_000_000_000,
+                scenario == null ? "" : scenario.figures());
+    if (failure.isEmpty()) {
+      return "ok " + figures;
+    }
+    System.out.println("Threads at the failure:");
+    os.dumpThreads(System.out::println);
+    failure.get().cause().ifPresent(error -> error.printStackTrace(System.out));
+    return "FAILED " + figures + " " + failure.get();
+  }
+}

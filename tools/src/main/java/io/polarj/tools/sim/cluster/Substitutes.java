@@ -1,0 +1,133 @@
+package io.polarj.tools.sim.cluster;
+
+import io.polarj.pfs.shortcircuit.LocalDisk;
+import io.polarj.pfs.shortcircuit.ShortCircuitDevice;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Network;
+import io.polarj.platform.random.RandomStream;
+import io.polarj.proxy.LinkSockets;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.role.Networks;
+import io.polarj.sql.protocol.proxied.LinkServer;
+import io.polarj.storage.raft.BugInjector;
+import io.polarj.tools.sim.hooks.Hooks;
+import io.polarj.tools.sim.os.SimOs;
+import io.polarj.tools.sim.os.SimProcess;
+import io.polarj.tools.sim.rewrite.Redirect;
+import io.polarj.tools.sim.rewrite.Rules;
+import java.lang.foreign.Arena;
+import java.lang.management.ThreadMXBean;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.SocketFactory;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Every place where a simulated cluster differs from a real one, apart from threads and clocks. */
+@NullMarked
+public final class Substitutes {
+  public static final Rules RULES =
+      Rules.SYSTEM
+          .and(
+              List.of(
+                  substitute("io/polarj/server/role/Networks", "forNode"),
+                  substitute("io/polarj/server/proxy/ProxyRole", "acceptLinks"),
+                  substitute("io/polarj/server/role/ShortCircuit", "forWriter"),
+                  substitute("javax/net/SocketFactory", "createSocket"),
+                  substitute("java/lang/foreign/Arena", "ofShared"),
+                  substitute("java/lang/ProcessHandle", "pid").in("io/polarj/"),
+                  substitute("java/lang/management/ThreadMXBean", "getCurrentThreadCpuTime"),
+                  // Statements allocate nothing and the heap is empty, so its guard stays idle.
+                  Redirect.omit(
+                      "com/sun/management/ThreadMXBean", "getCurrentThreadAllocatedBytes"),
+                  Redirect.omit("java/lang/Runtime", "totalMemory"),
+                  Redirect.omit("java/lang/Runtime", "freeMemory"),
+                  Redirect.omit("io/polarj/platform/linux/TimeSlice", "shorten")))
+          .withProcessFields(
+              Set.of(
+                  "io/polarj/engine/table/EntryQueue.QUEUED_BYTES",
+                  "io/polarj/sql/memory/MemoryPool.HEAP",
+                  "io/polarj/sql/operator/PartQueue.POOL",
+                  "io/polarj/sql/session/cpu/ProcessorShare.PROCESS_QUEUE"));
+
+  private static @Nullable Cluster connected;
+
+  private Substitutes() {}
+
+  private static Redirect substitute(String owner, String method) {
+    return Redirect.of(owner, method, Substitutes.class);
+  }
+
+  static void connectTo(Cluster cluster) {
+    connected = cluster;
+  }
+
+  private static Cluster cluster() {
+    return Objects.requireNonNull(connected);
+  }
+
+  private static SimProcess process() {
+    return ((SimOs) Hooks.os()).process();
+  }
+
+  public static Network forNode(Networks networks, ThreadLoop loop) {
+    return new MessageNetwork(cluster().tcp(), process(), loop);
+  }
+
+  public static Runnable acceptLinks(
+      ClusterIdentity identity, Networks networks, Address replication, LinkServer server) {
+    SimProcess process = process();
+    return cluster()
+        .tcp()
+        .listen(
+            process,
+            LinkSockets.port(replication),
+            socket -> NodeLinkEnd.serve(process, socket, server));
+  }
+
+  public static Optional<ShortCircuitDevice.Options> forWriter(
+      Path data, ClusterIdentity identity, Settings settings) {
+    Address chunkServer = identity.chunkServer(identity.localChunkServers().getFirst());
+    return cluster().hosts().stream()
+        .filter(host -> host.machine() == process().machine())
+        .findAny()
+        .map(host ->
+            new ShortCircuitDevice.Options(
+                List.of(new LocalDisk(chunkServer, host.disk().reader())),
+                64 << 20,
+                new RandomStream(process().pid()),
+                BugInjector.NONE));
+  }
+
+  public static Socket createSocket(SocketFactory factory) throws SocketException {
+    return new ClientSocket(cluster().tcp(), process());
+  }
+
+  /** The memory of a killed process is freed. */
+  public static Arena ofShared() {
+    Arena arena = Arena.ofShared();
+    process()
+        .onKill(() -> {
+          if (arena.scope().isAlive()) {
+            arena.close();
+          }
+        });
+    return arena;
+  }
+
+  public static long pid(ProcessHandle handle) {
+    return process().pid();
+  }
+
+  /** Waiting counts as computing, so that long statements queue for a processor. */
+  public static long getCurrentThreadCpuTime(ThreadMXBean threads) {
+    return System.nanoTime();
+  }
+}

@@ -1,0 +1,83 @@
+package io.polarj.tools.sim.cluster;
+
+import io.polarj.platform.random.RandomStream;
+import io.polarj.tools.history.ClientThreads;
+import io.polarj.tools.history.ClientThreads.Client;
+import io.polarj.tools.history.ListAppendClients;
+import io.polarj.tools.history.SqlPort;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The JDBC clients of all proxies. */
+@NullMarked
+final class Workload {
+  private static final String INTERNAL_ERROR = "error 1815";
+  private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
+  private static final Duration DDL_PAUSE = Duration.ofSeconds(4);
+
+  private final SqlPort firstPort;
+  private final ListAppendClients lists;
+  private final ClientThreads threads;
+  private final List<Ledger> ledgers = new ArrayList<>();
+
+  /** The clients that wait for no other's locks, so that their pauses are the cluster's. */
+  private final List<Client> probes = new ArrayList<>();
+
+  /** Creates the tables and starts the clients. */
+  Workload(List<SqlPort> ports, RandomStream random) {
+    firstPort = ports.getFirst();
+    lists = new ListAppendClients(firstPort, random.chance(0.5));
+    threads = lists.threads();
+    for (String engine : List.of("InnoDB", "XENGINE")) {
+      ledgers.add(new Ledger(firstPort, engine, random.split(engine)));
+    }
+    Duration think = Duration.ofMillis(200L << random.nextInt(2));
+    for (SqlPort port : ports) {
+      lists.writeToProxy(port, think);
+      probes.add(lists.probe(port, think));
+      probes.addAll(lists.readFrom("a proxy", port, think));
+    }
+    for (Ledger ledger : ledgers) {
+      threads.start("transfer", anyOf(ports, random), think, ledger::transfers);
+      threads.start("report", anyOf(ports, random), REPORT_PAUSE, ledger::reports);
+      threads.start("DDL", anyOf(ports, random), DDL_PAUSE, ledger::definitions);
+    }
+  }
+
+  private static SqlPort anyOf(List<SqlPort> ports, RandomStream random) {
+    return ports.get(random.nextInt(ports.size()));
+  }
+
+  List<Client> probes() {
+    return probes;
+  }
+
+  List<Client> all() {
+    return threads.all();
+  }
+
+  long commits() {
+    return lists.commits();
+  }
+
+  Map<String, Long> errors() {
+    return threads.errors();
+  }
+
+  /** Suspends the clients, and checks their history against the tables. */
+  void suspendAndCheck() {
+    threads.suspend();
+    lists.check();
+    if (errors().keySet().stream().anyMatch(error -> error.endsWith(INTERNAL_ERROR))) {
+      throw new AssertionError("clients got internal errors: " + errors());
+    }
+    ledgers.forEach(ledger -> firstPort.retry(statement -> ledger.checksum(statement, "")));
+  }
+
+  void resume() {
+    threads.resume();
+  }
+}

@@ -1,0 +1,92 @@
+package io.polarj.tools.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.tools.sim.cluster.Fault;
+import io.polarj.tools.sim.cluster.Mutant;
+import io.polarj.tools.sim.cluster.Plan;
+import io.polarj.tools.sim.cluster.Simulation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@NullMarked
+@Tag("heavy")
+class SimulatedClusterTest {
+  @SuppressWarnings("NullAway.Init") // JUnit runs patchTheJdk first.
+  private static SeedJvms jvms;
+
+  @BeforeAll
+  static void patchTheJdk(@TempDir Path directory) throws IOException {
+    jvms = new SeedJvms(directory);
+  }
+
+  private static Plan plan(long seed, int rounds, Fault... faults) {
+    return new Plan(seed, rounds, List.of(faults), Mutant.NONE);
+  }
+
+  private static Verdict run(Class<?> program, Plan plan) throws Exception {
+    List<String> trace = new ArrayList<>();
+    Verdict verdict = jvms.run(program, plan, false, trace::add);
+    assertThat(verdict.passed()).as("%s%n%s", plan.options(), String.join("\n", trace)).isTrue();
+    return verdict;
+  }
+
+  @Test
+  void anEngineAndItsReplicaRepeatFiftySeedsInAnotherJvm() throws Exception {
+    Verdict first = run(EngineAndReplica.class, plan(1, 50));
+    assertThat(first.line().split(" ", -1)).hasSize(51).doesNotHaveDuplicates();
+    assertThat(run(EngineAndReplica.class, plan(1, 50))).isEqualTo(first);
+  }
+
+  @Test
+  void processesAndSocketsFailAsRealOnesAndEscapesFailTheRun() throws Exception {
+    List<String> output = new ArrayList<>();
+    jvms.run(SmallPrograms.class, plan(1, 0), false, output::add);
+    String escaped = " at 0 s: code has escaped from the simulation: java.lang.Error: main ";
+    assertThat(output)
+        .containsExactly(
+            "kill at 3 s: the monitor is free",
+            "freeze at 7 s: the thread runs",
+            "partition at 0 s: the server has received 1",
+            "partition at 7 s: the server has received 2",
+            "partition at 8 s: the server has received 1",
+            "partition at 18 s: the client is closed",
+            "deadlock at 0 s: all threads wait forever",
+            "socket" + escaped + "opened a real socket",
+            "initializer" + escaped + "blocked in a class initializer or under a native method",
+            "ok ");
+  }
+
+  @Test
+  @Tag("nightly")
+  void waitingInASystemCallFailsTheRun() throws Exception {
+    assertThat(jvms.run(SmallPrograms.ReadsStandardInput.class, plan(1, 0), false, _ -> {}).line())
+        .isEqualTo("FAILED code has escaped from the simulation: an event does not end");
+  }
+
+  /** Any change of the code gives a seed a new run, so only the nightly test demands a pass. */
+  @Test
+  void theReplayOfAClusterIsTheSameRun() throws Exception {
+    Plan plan = plan(1, 2, Fault.KILL_NODE, Fault.SWITCHOVER);
+    Verdict verdict = jvms.run(Simulation.class, plan, false, _ -> {});
+    assertThat(verdict.figure("rounds")).as("%s", verdict).isPositive();
+    assertThat(verdict.line()).doesNotContain("escaped");
+    assertThat(jvms.run(Simulation.class, plan, true, _ -> {})).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("nightly")
+  void aClusterSurvivesAllFaults(long seed) throws Exception {
+    assertThat(run(Simulation.class, plan(seed, 25)).figure("failovers")).isPositive();
+  }
+}
