@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import io.polarj.platform.clock.SystemClock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -109,6 +110,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     console.setTarget(ConsoleTarget.SystemErr.getName());
     console.setEncoder(encoder);
     console.start();
+    logging.addTurboFilter(new RepeatedFailures(SystemClock.INSTANCE));
     logging.getLogger("org.apache.calcite").setLevel(Level.ERROR);
     logging.getLogger("org.mariadb.jdbc").setLevel(Level.ERROR); // warns of every SQL error
     logging.getLogger("org.apache.ratis").setLevel(Level.ERROR); // warns of every retry
