@@ -80,11 +80,16 @@ public final class TopologyConnection implements AutoCloseable {
 
   /** Waits for a matching view. Throws {@code StartException} with {@code failure} on timeout. */
   public TopologyView await(Predicate<TopologyView> condition, Duration limit, String failure) {
+    return within(condition, limit)
+        .orElseThrow(() ->
+            new StartException(
+                failure + " within " + limit.toSeconds() + " s; see the cluster's log"));
+  }
+
+  /** Waits for a matching view, and is empty on timeout. */
+  public Optional<TopologyView> within(Predicate<TopologyView> condition, Duration limit) {
     try {
-      return poll(condition, limit)
-          .orElseThrow(() ->
-              new StartException(
-                  failure + " within " + limit.toSeconds() + " s; see the cluster's log"));
+      return poll(condition, limit);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted while waiting for PolarCtrl", e);

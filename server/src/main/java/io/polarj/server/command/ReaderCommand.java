@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
     subcommands = {ReaderCommand.Add.class, ReaderCommand.Remove.class})
 public final class ReaderCommand {
   private static final Duration LIMIT = Duration.ofMinutes(6);
+  private static final Duration QUIET_TIME = Duration.ofSeconds(20);
 
   private ReaderCommand() {}
 
@@ -46,6 +47,11 @@ public final class ReaderCommand {
                     new StartException(
                         "every host with the role database already has its node; add a host as described in docs/operators/HOSTS.md"));
         topology.execute(TopologyAction.ADD, name, 0);
+        if (topology.within(view -> settled(view, name), QUIET_TIME).isEmpty()) {
+          System.err.printf(
+              "waiting for %s to catch up. If its host is down, it starts when the host returns, even if you interrupt this command%n",
+              name);
+        }
         Member added =
             topology
                 .await(view -> settled(view, name), LIMIT, name + " did not catch up")
