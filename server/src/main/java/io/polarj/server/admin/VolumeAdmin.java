@@ -187,6 +187,10 @@ public final class VolumeAdmin implements AutoCloseable {
         .orElse(MissingNode.getInstance());
   }
 
+  public List<String> volumeNames() {
+    return ctrl.get(VOLUMES).valueStream().map(volume -> volume.path("name").asText()).toList();
+  }
+
   public boolean hasVolume(String name) {
     return !volume(name).isMissingNode();
   }

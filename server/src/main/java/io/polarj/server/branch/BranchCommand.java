@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -145,9 +146,13 @@ public final class BranchCommand {
 
   private static List<Branch> onOtherHosts(Path data) {
     try (VolumeAdmin admin = new VolumeAdmin(data)) {
-      return admin.snapshots().stream()
-          .filter(BranchCommand::hasBranch)
-          .flatMap(snapshot -> Branch.ofVolume(data, snapshot.name()).stream())
+      // A detached branch has only its volume's name to show what it is.
+      List<String> named = ClusterIdentity.require(data).hosts().queryOthers(admin::volumeNames);
+      return Stream.concat(
+              admin.snapshots().stream().filter(BranchCommand::hasBranch).map(SnapshotView::name),
+              named.stream())
+          .distinct()
+          .flatMap(volume -> Branch.ofVolume(data, volume).stream())
           .filter(branch -> Files.notExists(branch.directory()))
           .toList();
     }
@@ -193,7 +198,9 @@ public final class BranchCommand {
                 .formatted(branch.name()));
       }
       try (VolumeAdmin admin = new VolumeAdmin(branch.data())) {
-        remove(branch, admin, true, ownSnapshot(branch, admin));
+        IntPredicate own = ownSnapshot(branch, admin);
+        admin.deleteVolume(branch.volume()); // After a refusal, the branch still serves.
+        remove(branch, admin, true, own);
       }
       System.out.println("deleted branch " + branch.name());
     });

@@ -56,9 +56,12 @@ final class BranchSteps {
   private static void delete(Estate estate, Call call) {
     Site site = estate.anyRunning();
     Branch branch = estate.any(Branch.list(site.data));
+    boolean running = branch.running();
     if (call.subject(branch.name()).flag("--force", estate.oneIn(4)).run(site)) {
       site.volumes.remove(branch.volume());
       releaseSnapshots(site, branch.name());
+    } else {
+      assertThat(branch.running()).as("the branch runs after a refusal").isEqualTo(running);
     }
   }
 

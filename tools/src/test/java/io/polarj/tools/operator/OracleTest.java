@@ -3,6 +3,7 @@ package io.polarj.tools.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.backup.repository.Manifest;
+import io.polarj.server.cluster.Branch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,11 @@ final class OracleTest {
       snapshot.require(site);
       BranchSteps.create(call.then("branch create --port"), site, "a");
       snapshot.require(site);
+      call.then("ctl snapshot create").subject("branch-a").require(site);
+      call.then("ctl snapshot clone").subject("branch-a").subject(1).subject("x").require(site);
+      assertThat(call.then("branch delete").subject("a").run(site)).isFalse();
+      assertThat(site.branches()).singleElement().matches(Branch::running);
+      call.then("ctl volume delete --yes").subject("x").flag("--yes", true).require(site);
       call.then("branch delete").subject("a").require(site);
       assertThat(site.snapshots("db"))
           .map(each -> each.path("number").asInt())
