@@ -9,6 +9,7 @@ import static io.polarj.sql.corpus.ColumnRules.Aspect.VALUE;
 import io.polarj.sql.corpus.JdbcClient.Report;
 import io.polarj.sql.corpus.JdbcComparison.Pair;
 import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +50,7 @@ final class ColumnRules {
       pattern("\\(\\s*SELECT|\\b(UNION|EXCEPT|INTERSECT|VALUES|WITH|JSON_TABLE)\\b");
   private static final Pattern OUTER_JOIN = pattern("\\b(LEFT|RIGHT) (OUTER )?JOIN\\b");
   private static final Pattern GROUP_CONCAT = pattern("\\bGROUP_CONCAT\\(");
+  private static final Pattern MEMBERS = pattern("c_enum|c_set");
   private static final Pattern JSON_VALUE = pattern("\\bJSON_VALUE\\(");
   private static final Pattern ODD_LITERAL = pattern("^(\\d+\\.$|b'|0b)");
 
@@ -130,6 +132,11 @@ final class ColumnRules {
 
   static boolean agree(Form form, Pair pair) {
     Set<Aspect> different = differences(form, pair.mysql(), pair.polarj());
+    // "Choices": MySQL's own driver cannot read the type ENUM or SET in the binary protocol.
+    if (pair.mysql().value().equals(SQLException.class.getName())
+        && MEMBERS.matcher(pair.item()).find()) {
+      different.remove(VALUE);
+    }
     for (Exemption exemption : EXEMPTIONS) {
       if (!different.isEmpty()
           && exemption.form().matcher(form.name()).matches()

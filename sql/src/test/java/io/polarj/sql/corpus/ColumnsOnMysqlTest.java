@@ -106,6 +106,9 @@ class ColumnsOnMysqlTest {
       int number = 0;
       for (Form form : Form.all(comparison::mysqlParses)) {
         assertThat(form.items()).as("Form needs a written call of %s", form.name()).isNotEmpty();
+        if (!form.name().matches(System.getProperty("polarj.forms", ".*"))) {
+          continue;
+        }
         List<Pair> pairs = comparison.run(form, selection.apply(form, number++));
         // MySQL has that function only after INSTALL COMPONENT.
         if (complete && pairs.isEmpty() && !form.name().startsWith("MYSQL_QUERY_ATTRIBUTE")) {
