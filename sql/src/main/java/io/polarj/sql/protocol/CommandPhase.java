@@ -274,7 +274,6 @@ public final class CommandPhase implements AutoCloseable {
       case STMT_EXECUTE -> session.statistics().increment(StatusCounter.COM_STMT_EXECUTE);
       case STMT_FETCH -> session.statistics().increment(StatusCounter.COM_STMT_FETCH);
       case STMT_RESET -> session.statistics().increment(StatusCounter.COM_STMT_RESET);
-      case STMT_CLOSE -> session.statistics().increment(StatusCounter.COM_STMT_CLOSE);
       case STMT_SEND_LONG_DATA ->
           session.statistics().increment(StatusCounter.COM_STMT_SEND_LONG_DATA);
       case INIT_DB -> session.statistics().increment(StatusCounter.COM_CHANGE_DB);

@@ -301,18 +301,19 @@ class WireProtocolTest {
   }
 
   @Test
-  void prepareAboveTheLimitIsCountedOnlyAsClosed() throws IOException {
+  void prepareAboveTheLimitIsCountedNeitherAsPreparedNorAsClosed() throws IOException {
     client.run("SET GLOBAL max_prepared_stmt_count = 0");
     try {
       assertThat(client.call(RawClient.command(RawClient.PREPARE).writeByte('x')).error())
           .isEqualTo(1461);
+      client.send(0, RawClient.command(0x19).writeIntLE(0)); // Connector/J's COM_STMT_CLOSE
       assertThat(
               client
                   .run(
                       "SELECT variable_value FROM performance_schema.session_status"
                           + " WHERE variable_name IN ('Com_stmt_close', 'Com_stmt_prepare') ORDER BY variable_name")
                   .values())
-          .containsExactly("1", "0");
+          .containsExactly("0", "0");
     } finally {
       client.run("SET GLOBAL max_prepared_stmt_count = DEFAULT");
     }

@@ -62,13 +62,7 @@ public final class PreparedStatements implements PreparedSource {
   }
 
   public void prepare(String sql) {
-    try {
-      DeferredPlan.requireRoom(session);
-    } catch (SqlException e) {
-      // As in MySQL, a statement above the limit counts as closed, and not as prepared.
-      session.statistics().increment(StatusCounter.COM_STMT_CLOSE);
-      throw e;
-    }
+    DeferredPlan.requireRoom(session);
     session.statistics().increment(StatusCounter.COM_STMT_PREPARE);
     StatementSplitter statements = new StatementSplitter(sql);
     String first =
@@ -227,6 +221,7 @@ public final class PreparedStatements implements PreparedSource {
   public void close(PacketReader in) {
     PreparedHandle handle = in.remaining() < Integer.BYTES ? null : handles.remove(in.readInt());
     if (handle != null) {
+      session.statistics().increment(StatusCounter.COM_STMT_CLOSE);
       discard(handle);
     }
   }
