@@ -50,7 +50,6 @@ final class ColumnRules {
       pattern("\\(\\s*SELECT|\\b(UNION|EXCEPT|INTERSECT|VALUES|WITH|JSON_TABLE)\\b");
   private static final Pattern OUTER_JOIN = pattern("\\b(LEFT|RIGHT) (OUTER )?JOIN\\b");
   private static final Pattern GROUP_CONCAT = pattern("\\bGROUP_CONCAT\\(");
-  private static final Pattern MEMBERS = pattern("c_enum|c_set");
   private static final Pattern JSON_VALUE = pattern("\\bJSON_VALUE\\(");
   private static final Pattern ODD_LITERAL = pattern("^(\\d+\\.$|b'|0b)");
 
@@ -132,9 +131,9 @@ final class ColumnRules {
 
   static boolean agree(Form form, Pair pair) {
     Set<Aspect> different = differences(form, pair.mysql(), pair.polarj());
-    // "Choices": MySQL's own driver cannot read the type ENUM or SET in the binary protocol.
+    // "Choices": MySQL's own driver cannot read a binary row from its first ENUM or SET on.
     if (pair.mysql().value().equals(SQLException.class.getName())
-        && MEMBERS.matcher(pair.item()).find()) {
+        && form.name().matches("(CASE|COALESCE|IF|ANY_VALUE).*")) {
       different.remove(VALUE);
     }
     for (Exemption exemption : EXEMPTIONS) {

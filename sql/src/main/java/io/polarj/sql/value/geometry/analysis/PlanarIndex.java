@@ -70,6 +70,10 @@ final class PlanarIndex {
     return parts;
   }
 
+  boolean isMixed() {
+    return mixed;
+  }
+
   /** The number of vertices. */
   int size() {
     return size;

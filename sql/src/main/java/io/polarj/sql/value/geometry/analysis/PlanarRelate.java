@@ -51,8 +51,37 @@ final class PlanarRelate implements TopologyPredicate {
       matrix.set(Location.EXTERIOR, Location.INTERIOR, Dimension.P);
     }
     for (int i = 0; i < pairs.size() && !isKnown(); i++) {
-      add(a.subset(pairs.get(i).first()), b.subset(pairs.get(i).second()));
+      PlanarIndex first = a.subset(pairs.get(i).first());
+      PlanarIndex second = b.subset(pairs.get(i).second());
+      for (PlanarIndex ofFirst : pieces(first, second)) {
+        for (PlanarIndex ofSecond : pieces(second, first)) {
+          if (!isKnown()) {
+            add(ofFirst, ofSecond);
+          }
+        }
+      }
     }
+  }
+
+  /**
+   * Divides a large collection that one polygon holds together. If two separate pieces meet the
+   * polygon, they cannot cover it, so no piece adds anything false about their exterior. A point
+   * does not count as such a piece, because it may lie only in the polygon's envelope.
+   */
+  private List<PlanarIndex> pieces(PlanarIndex shape, PlanarIndex other) {
+    if (!shape.isMixed()
+        || PlanarWork.isSmall(shape.size())
+        || other.parts().size() > 1
+        || !(other.parts().getFirst() instanceof Polygonal)) {
+      return List.of(shape);
+    }
+    List<PlanarIndex> pieces =
+        Clusters.of(shape.parts(), budget).stream()
+            .map(parts -> new PlanarIndex(parts, true))
+            .toList();
+    return pieces.stream().filter(piece -> piece.size() > piece.parts().size()).count() > 1
+        ? pieces
+        : List.of(shape);
   }
 
   private void add(PlanarIndex a, PlanarIndex b) {

@@ -1,6 +1,7 @@
 package io.polarj.sql.value.geometry.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.geometry.GeometryType;
@@ -194,6 +195,7 @@ class ClustersTest {
   }
 
   private void assertProportionalWork(Layout layout, ReferenceSystem system, int defaultCount) {
+    assumeTrue(layout.name().matches(System.getProperty("shapes.layouts", ".*")));
     int count =
         Integer.getInteger(
             "shapes.parts", Boolean.getBoolean("polarj.campaign") ? 25_000 : defaultCount);
