@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
@@ -88,5 +89,26 @@ class SimulatedClusterTest {
   @Tag("nightly")
   void aClusterSurvivesAllFaults(long seed) throws Exception {
     assertThat(run(Simulation.class, plan(seed, 25)).figure("failovers")).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NO_DURABILITY_WAIT, DROP_OUTGOING, 3",
+    "NO_LEASE_WAIT, ISOLATE_NODE, 10",
+    "EARLY_PURGE, DROP_LINK, 3"
+  })
+  @Tag("nightly")
+  void oneOfFiveSeedsDetectsAMutantAndRepeatsItsFailure(Mutant mutant, Fault fault, int rounds)
+      throws Exception {
+    for (long seed = 1; seed <= 5; seed++) {
+      Plan plan = new Plan(seed, rounds, List.of(fault), mutant);
+      Verdict verdict = jvms.run(Simulation.class, plan, false, _ -> {});
+      if (!verdict.passed()) {
+        assertThat(jvms.run(Simulation.class, plan, false, _ -> {})).isEqualTo(verdict);
+        run(Simulation.class, plan(seed, rounds, fault)); // Without the mutant, it passes.
+        return;
+      }
+    }
+    throw new AssertionError("no seed has detected " + mutant);
   }
 }

@@ -27,7 +27,7 @@ public enum Mutant {
       case NONE -> List.of();
       case NO_DURABILITY_WAIT ->
           List.of(
-              Redirect.omit("io/polarj/engine/redo/LogWriter", "waitDurable")
+              Redirect.omit("io/polarj/engine/kernel/RedoLog", "waitDurable")
                   .in("io/polarj/engine/trx/EngineTransaction"));
       case NO_LEASE_WAIT ->
           List.of(
