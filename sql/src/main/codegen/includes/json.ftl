@@ -43,7 +43,7 @@ JAVACODE JsonColumn JsonTableColumn() {
     }
     final String name = Name();
     if (skipWords("FOR", "ORDINALITY")) {
-        return new JsonColumn.Ordinality(ColumnDef.of(name, MySqlTypes.UNSIGNED_BIGINT, true));
+        return new JsonColumn.Ordinality(ColumnDef.of(name, MySqlTypes.BIGINT, true));
     }
     final ColumnBuilder builder = new ColumnBuilder(name, MySqlDataType());
     if (!skipWords("SIGNED") && skipWords("UNSIGNED")) {

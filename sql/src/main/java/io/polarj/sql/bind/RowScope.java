@@ -4,6 +4,7 @@ import io.polarj.sql.bind.validate.ColumnName;
 import io.polarj.sql.bind.validate.OuterExpression;
 import io.polarj.sql.error.SqlError;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -12,6 +13,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 
 /**
@@ -80,14 +82,30 @@ final class RowScope {
    * Binds the expression in its owner's scope, and reads its inputs from the owner's current row.
    */
   RexNode resolve(OuterExpression reference) {
-    RowScope owner = this;
-    while (!owner.provides(reference)) {
-      owner = owner.outer;
-    }
+    RowScope owner = ownerOf(reference);
     RexNode value =
         new ExpressionBinder(bind, new QueryBinder(bind), owner, owner.hook)
             .bind(reference.expression());
     return owner == this ? value : owner.root.correlated(value);
+  }
+
+  private RowScope ownerOf(OuterExpression reference) {
+    RowScope owner = this;
+    while (!owner.provides(reference)) {
+      owner = owner.outer;
+    }
+    return owner;
+  }
+
+  /** The column of an enclosing query that the expression names, if it is no more than that. */
+  Optional<Field> outerColumn(SqlNode expression) {
+    if (expression instanceof OuterExpression reference
+        && reference.expression() instanceof SqlIdentifier name) {
+      RowScope owner = ownerOf(reference);
+      int field = owner.find(ColumnName.of(name));
+      return field < 0 ? Optional.empty() : Optional.of(owner.from.field(field));
+    }
+    return Optional.empty();
   }
 
   /** A lateral table sees several rows of its query: one for each join that has it on the right. */

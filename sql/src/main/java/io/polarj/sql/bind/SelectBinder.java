@@ -235,7 +235,10 @@ final class SelectBinder {
     RexNode node = binder.bind(expression);
     int field = expression instanceof SqlIdentifier id ? output.find(ColumnName.of(id)) : -1;
     projected.add(node);
-    if (field < 0) {
+    Optional<Field> outerColumn = output.outerColumn(expression);
+    if (outerColumn.isPresent()) {
+      fields.add(new Field(name, node.getType(), outerColumn.get().optional().origin()));
+    } else if (field < 0) {
       int flags = ColumnFlags.of(expression, node);
       ColumnType type = MySqlTypes.columnType(node.getType());
       ReportedType reported =
@@ -260,8 +263,15 @@ final class SelectBinder {
       return origin;
     }
     SqlNodeList keys = select.getGroup();
-    if (keys == null || keys.isEmpty() || keys.getFirst().getKind() == SqlKind.ROLLUP) {
-      return from.field(field).optional().origin();
+    Field optional = from.field(field).optional();
+    if (keys == null || keys.isEmpty()) {
+      return optional.origin();
+    }
+    if (keys.getFirst().getKind() == SqlKind.ROLLUP) {
+      // A key of a ROLLUP is an expression, and so has no display width.
+      return origin.reported().isNumber()
+          ? optional.reportedAs(origin.asOperand()).origin()
+          : optional.origin();
     }
     return from.rel().getRowType().getFieldList().get(field).getType().isNullable()
         ? origin

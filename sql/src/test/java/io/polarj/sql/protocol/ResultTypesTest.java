@@ -66,6 +66,8 @@ class ResultTypesTest {
         "SELECT COALESCE(state) FROM t",
         "SELECT LAG(state, 0) OVER () FROM t",
         "SELECT (SELECT state FROM t)",
+        "SELECT (SELECT t.state) FROM t",
+        "SELECT state FROM t GROUP BY state WITH ROLLUP",
         "SELECT state FROM t UNION ALL SELECT state FROM t",
         "SELECT * FROM (SELECT MIN(state) FROM t) d"
       })
@@ -85,6 +87,8 @@ class ResultTypesTest {
           """
           SELECT state + 1 FROM t                                | java.lang.Long
           SELECT state + 1 FROM t GROUP BY 1                     | java.lang.Integer
+          SELECT d.* FROM t, LATERAL (SELECT t.state) d          | java.lang.Boolean
+          SELECT * FROM JSON_TABLE(JSON_ARRAY(1), '$[*]' COLUMNS (n FOR ORDINALITY)) j | java.lang.Long
           SELECT * FROM (SELECT 1) d                             | java.lang.Integer
           SELECT LAG(id, 0) OVER () FROM t                       | java.lang.Long
           SELECT COALESCE(stamp, stamp) FROM t                   | java.sql.Timestamp
