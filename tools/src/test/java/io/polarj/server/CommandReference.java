@@ -79,7 +79,8 @@ final class CommandReference {
   private static List<String> sharedRows(CommandSpec top) {
     List<List<String>> leaves =
         family(top)
-            .filter(command -> children(command).findAny().isEmpty())
+            .filter(command ->
+                children(command).findAny().isEmpty() || !command.positionalParameters().isEmpty())
             .map(CommandReference::rows)
             .toList();
     return leaves.size() < 2
