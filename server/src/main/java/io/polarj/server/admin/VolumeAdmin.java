@@ -191,6 +191,15 @@ public final class VolumeAdmin implements AutoCloseable {
     return ctrl.get(VOLUMES).valueStream().map(volume -> volume.path("name").asText()).toList();
   }
 
+  /** The names of the volumes that read a snapshot of that one. */
+  public List<String> clonesOf(String name) {
+    return ctrl.get(VOLUMES)
+        .valueStream()
+        .filter(volume -> volume.path("parent").asText().equals(name))
+        .map(volume -> volume.path("name").asText())
+        .toList();
+  }
+
   public boolean hasVolume(String name) {
     return !volume(name).isMissingNode();
   }

@@ -198,12 +198,21 @@ public final class BranchCommand {
                 .formatted(branch.name()));
       }
       try (VolumeAdmin admin = new VolumeAdmin(branch.data())) {
-        IntPredicate own = ownSnapshot(branch, admin);
-        admin.deleteVolume(branch.volume()); // After a refusal, the branch still serves.
-        remove(branch, admin, true, own);
+        requireNoClones(branch, admin);
+        remove(branch, admin, true, ownSnapshot(branch, admin));
       }
       System.out.println("deleted branch " + branch.name());
     });
+  }
+
+  /** PolarCtrl would refuse too, but only after the branch has been stopped. */
+  private static void requireNoClones(Branch branch, VolumeAdmin admin) {
+    List<String> clones = admin.clonesOf(branch.volume());
+    if (!clones.isEmpty()) {
+      throw new StartException(
+          "branch %s has the clones %s; detach or delete them first"
+              .formatted(branch.name(), String.join(", ", clones)));
+    }
   }
 
   /** An operator can give another snapshot the same label, so the label is the last resort. */
