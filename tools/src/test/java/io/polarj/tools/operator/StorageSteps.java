@@ -159,6 +159,8 @@ final class StorageSteps {
       throws IOException, InterruptedException {
     Site site = estate.anyRunning();
     awaitPlans(site);
+    // Recovery cannot tell the rest of a deleted volume from a damaged one, and would ask.
+    Step.require(site.admin().get("/v1/cluster").path("leftovers").asInt() == 0);
     call.then("down").record(site.data, site::stop);
     System.out.println("$ rm -r " + site + "/polarctrl");
     Directories.delete(site.data.resolve("polarctrl"));
