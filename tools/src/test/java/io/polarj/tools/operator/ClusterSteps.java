@@ -44,12 +44,8 @@ final class ClusterSteps {
           Step.of(NODES, 4, ClusterSteps::addReader, "reader add"),
           Step.of(NODES, 3, ClusterSteps::removeReader, "reader remove"),
           Step.of(NODES, 6, ClusterSteps::switchOver, "switchover --to"),
-          Step.of(
-              NODES,
-              1,
-              ClusterSteps::consoleAction,
-              "POST /v1/actions/add-reader",
-              "POST /v1/actions/switchover"),
+          Step.of(NODES, 1, ClusterSteps::consoleAction, "POST /v1/actions/add-reader"),
+          Step.of(NODES, 1, ClusterSteps::consoleAction, "POST /v1/actions/switchover"),
           Step.of(NODES, 2, ClusterSteps::killSession, "POST /v1/sessions/kill"),
           Step.of(NODES, 1, (estate, call) -> call.run(estate.anyRunning()), "upgrade finalize"));
 
@@ -211,7 +207,6 @@ final class ClusterSteps {
 
   private static void consoleAction(Estate estate, Call call)
       throws IOException, InterruptedException {
-    Step.require(estate.oneIn(2));
     Site site =
         estate.anyRunning(
             each -> replicas(each).isEmpty() == call.is("POST /v1/actions/add-reader"));
