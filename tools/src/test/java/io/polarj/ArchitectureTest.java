@@ -19,7 +19,8 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.sim.fault.EnabledBugs;
-import io.polarj.sql.session.Store;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.session.SessionTables;
 import io.polarj.storage.raft.BugInjector;
 import io.polarj.storage.raft.InjectedBug;
 import java.nio.file.Path;
@@ -93,8 +94,8 @@ class ArchitectureTest {
 
   private static final String SQL_LAYERS =
       """
-      error value memory lex metadata parse audit session expr bind operator batch catalog plan exec
-      dispatch protocol scheduler
+      error value memory lex metadata parse audit context spill expr bind operator batch plan session
+      catalog exec dispatch protocol scheduler
       """;
 
   /**
@@ -370,7 +371,7 @@ class ArchitectureTest {
         .that()
         .haveNameNotMatching(".*\\.(CatalogTables|GrantTableWrites)")
         .and()
-        .doNotBelongToAnyOf(Store.class, TemporaryTables.class)
+        .doNotBelongToAnyOf(SessionTables.class, TemporaryTables.class)
         .should()
         .callMethod(TemporaryTables.class, "table", String.class, String.class)
         .check(CLASSES);

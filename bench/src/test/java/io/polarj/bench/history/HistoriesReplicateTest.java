@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.bench.TestServer;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.reference.PrivateMysql;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -7,6 +7,8 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.CreateStatements;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.lex.Identifiers;
@@ -30,8 +32,6 @@ import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.ViewCommand;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.binlog.ChangeCapture;
 import io.polarj.sql.session.binlog.TableEffect;
 import io.polarj.sql.value.charset.ConnectionCharsets;
@@ -142,7 +142,7 @@ public final class SessionCapture implements ChangeCapture {
   private boolean isUnlogged(TableName table) {
     String schema = table.schema() != null ? table.schema() : session.currentSchema();
     return schema != null
-        && !Store.resolve(session, schema, table.name()).has(Capability.DURABILITY);
+        && !session.tables().resolve(schema, table.name()).has(Capability.DURABILITY);
   }
 
   /** MySQL refuses such a default in a statement that adds any column. */

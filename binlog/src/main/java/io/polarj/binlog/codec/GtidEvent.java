@@ -1,6 +1,6 @@
 package io.polarj.binlog.codec;
 
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.UUID;

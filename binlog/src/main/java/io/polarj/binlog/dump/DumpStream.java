@@ -10,7 +10,7 @@ import io.polarj.engine.api.EventReader;
 import io.polarj.engine.api.StoredEvent;
 import io.polarj.sql.session.BinlogFormat;
 import io.polarj.sql.session.binlog.DumpRequest;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

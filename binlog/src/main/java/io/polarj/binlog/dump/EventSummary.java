@@ -10,7 +10,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.engine.api.StoredEvent;
 import io.polarj.sql.session.BinlogFormat.Summary;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.NullMarked;
 

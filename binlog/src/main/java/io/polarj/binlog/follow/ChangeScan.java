@@ -16,7 +16,7 @@ import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.io.EOFException;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
-import io.polarj.sql.session.binlog.GtidSet;
 import io.polarj.sql.session.binlog.ReplicationTable;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.util.function.Consumer;
 
 /**

@@ -1,6 +1,6 @@
 package io.polarj.binlog.follow;
 
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.util.Comparator;
 
 /**

@@ -13,7 +13,7 @@ import io.polarj.sql.protocol.RawClient;
 import io.polarj.sql.protocol.ServerFixture;
 import io.polarj.sql.protocol.SqlClient;
 import io.polarj.sql.scheduler.EventScheduler;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

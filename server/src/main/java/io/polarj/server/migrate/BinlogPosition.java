@@ -2,7 +2,7 @@ package io.polarj.server.migrate;
 
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

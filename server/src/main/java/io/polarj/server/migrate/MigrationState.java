@@ -1,7 +1,7 @@
 package io.polarj.server.migrate;
 
 import io.polarj.server.config.StartException;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;

@@ -6,16 +6,16 @@ import io.polarj.sql.batch.pipeline.BatchProfile;
 import io.polarj.sql.batch.pipeline.BatchRun;
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.ConstantWarnings;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.NeedsSessionThread;
 import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public record BatchNode(
   }
 
   private RowSource run(Execution execution) {
-    Reservation memory = execution.memory().newReservation();
+    Allocation memory = execution.memory().allocateBuffer();
     try {
       ConstantWarnings warnings = new ConstantWarnings();
       Batch result =
@@ -75,12 +75,12 @@ public record BatchNode(
       warnings.raise(execution.session().warnings());
       return new Rows(result, execution, memory);
     } catch (RuntimeException e) {
-      memory.release();
+      memory.close();
       throw e;
     }
   }
 
-  private Batch compute(Execution execution, ConstantWarnings warnings, Reservation memory) {
+  private Batch compute(Execution execution, ConstantWarnings warnings, Allocation memory) {
     Batch result;
     try (BatchRun run = new BatchRun(execution, constants, warnings, profile)) {
       result = run.collect(run.open(root, List.of()), width, fields);
@@ -91,10 +91,10 @@ public record BatchNode(
   private final class Rows implements RowSource {
     private final Batch batch;
     private final Execution execution;
-    private final Reservation memory;
+    private final Allocation memory;
     private int position;
 
-    Rows(Batch batch, Execution execution, Reservation memory) {
+    Rows(Batch batch, Execution execution, Allocation memory) {
       this.batch = batch;
       this.execution = execution;
       this.memory = memory;
@@ -108,7 +108,7 @@ public record BatchNode(
 
     @Override
     public void close() {
-      memory.release();
+      memory.close();
     }
   }
 

@@ -8,8 +8,8 @@ import io.polarj.sql.batch.pipeline.Pipeline;
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ public record BatchProject(BatchOperator input, int[] from, Map<Integer, Kernel>
   }
 
   private void project(Batch batch, Execution worker, Consumer<Batch> out) {
-    Reservation memory = worker.memory().newReservation();
+    Allocation memory = worker.memory().allocateBuffer();
     Abandoned.unlessReserved(memory, (long) Long.BYTES * batch.size() * computed.size());
     Vector[] results = new Vector[from.length];
     computed.forEach((field, kernel) -> results[field] = kernel.eval(batch, worker));
@@ -42,7 +42,7 @@ public record BatchProject(BatchOperator input, int[] from, Map<Integer, Kernel>
             batch.size(),
             from.length,
             field -> from[field] >= 0 ? batch.field(from[field]) : results[field]));
-    memory.release();
+    memory.close();
   }
 
   @Override

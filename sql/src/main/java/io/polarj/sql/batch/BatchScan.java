@@ -13,10 +13,10 @@ import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.TableAccess;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +44,7 @@ public record BatchScan(
   /** A comparison of a field with a constant; see {@link Compare#bounds}. */
   public record Bound(int field, Compare comparison) {}
 
-  private record Decoding(Reservation memory) implements ColumnScan.Memory {
+  private record Decoding(Allocation memory) implements ColumnScan.Memory {
     @Override
     public void reserve(long bytes) {
       Abandoned.unlessReserved(memory, bytes);
@@ -52,7 +52,7 @@ public record BatchScan(
 
     @Override
     public void release(long bytes) {
-      memory.shrink(bytes);
+      memory.add(-bytes);
     }
   }
 
@@ -77,13 +77,13 @@ public record BatchScan(
   private void read(
       ColumnScan.Part part, List<KeyFilter> filters, Execution worker, Consumer<Batch> out) {
     worker.checkInterrupted();
-    Reservation memory = worker.memory().newReservation();
+    Allocation memory = worker.memory().allocateBuffer();
     ColumnScan.Rows rows =
         part.read(
             (position, min, max) -> excludes(columns[position], min, max, filters, worker),
             new Decoding(memory));
     access.countScanned(worker, rows.count());
-    memory.release(); // Only the columns remain of what the decoding needed.
+    memory.close(); // Only the columns remain of what the decoding needed.
     long vectorBytes = (long) Long.BYTES * Math.min(rows.count(), Batch.MAX_ROWS);
     Abandoned.unlessReserved(
         memory,
@@ -99,7 +99,7 @@ public record BatchScan(
               field -> vector(values(rows, field), field, first, size),
               (field, taken) -> vector(values(rows, field), field, first, taken)));
     }
-    memory.release();
+    memory.close();
   }
 
   private ColumnValues values(ColumnScan.Rows rows, int column) {

@@ -7,10 +7,10 @@ import io.polarj.sql.batch.pipeline.KeyFilter;
 import io.polarj.sql.batch.pipeline.Pipeline;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.operator.order.RowOrder;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,21 +52,21 @@ public record BatchTop(
               (batch.size() > count ? first(batch, count, worker) : batch).kept(fields, memory);
           return () -> candidates.add(best);
         });
-    return Pipeline.of(candidates.reduce().kept(fields, run.newReservation()));
+    return Pipeline.of(candidates.reduce().kept(fields, run.allocateBuffer()));
   }
 
   /** The rows that can still be among the first. */
   private final class Candidates {
     private final int count;
     private final BatchRun run;
-    private final Reservation memory;
+    private final Allocation memory;
     private final List<Batch> batches = new ArrayList<>();
     private long rows;
 
     Candidates(int count, BatchRun run) {
       this.count = count;
       this.run = run;
-      this.memory = run.newReservation();
+      this.memory = run.allocateBuffer();
     }
 
     void add(Batch batch) {
@@ -75,7 +75,7 @@ public record BatchTop(
       if (rows > 2L * count + Batch.MAX_ROWS) {
         Batch best = reduce();
         batches.clear();
-        memory.release();
+        memory.close();
         rows = 0;
         add(best);
       }

@@ -7,10 +7,10 @@ import io.polarj.sql.batch.pipeline.Pipeline;
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 public record BatchedRows(PlanNode plan, int[] fields, int width) implements BatchOperator {
   @Override
   public Pipeline open(BatchRun run, List<KeyFilter> filters) {
-    Reservation memory = run.newReservation();
+    Allocation memory = run.allocateBuffer();
     List<Batch> batches = new ArrayList<>();
     try (RowSource source = plan.open(run.statement())) {
       do {
@@ -35,14 +35,14 @@ public record BatchedRows(PlanNode plan, int[] fields, int width) implements Bat
   }
 
   private Batch next(RowSource source, BatchRun run) {
-    Reservation memory = run.newReservation();
+    Allocation memory = run.allocateBuffer();
     List<Object[]> rows = new ArrayList<>();
     for (Object[] row; rows.size() < Batch.MAX_ROWS && (row = source.next()) != null; ) {
       run.statement().tick();
       Abandoned.unlessReserved(memory, HeapSize.of(row));
       rows.add(row);
     }
-    memory.release();
+    memory.close();
     return Batch.computed(
         rows.size(),
         width,

@@ -2,7 +2,7 @@ package io.polarj.sql.bind;
 
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.metadata.program.VariableTarget;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;

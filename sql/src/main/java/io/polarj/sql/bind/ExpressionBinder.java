@@ -7,6 +7,7 @@ import io.polarj.sql.bind.validate.ColumnName;
 import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.MySqlValidator;
 import io.polarj.sql.bind.validate.OuterExpression;
+import io.polarj.sql.context.FunctionContext;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.SharedOperand;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
@@ -16,7 +17,6 @@ import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
 import io.polarj.sql.parse.ast.MySqlOperators;
-import io.polarj.sql.session.UserLocks;
 import io.polarj.sql.value.type.MySqlType;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
@@ -287,7 +287,7 @@ final class ExpressionBinder {
 
   /** Binds a call to the named library function. */
   RexNode function(String name, SqlCall e) {
-    if (UserLocks.FUNCTIONS.contains(name)) {
+    if (FunctionContext.LOCK_FUNCTIONS.contains(name)) {
       bind.session.requirePrimary();
     }
     List<SqlNode> operands = name.equals("JSON_SEARCH") ? withEscape(e, 3) : e.getOperandList();

@@ -1,8 +1,8 @@
 package io.polarj.sql.bind;
 
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.ReportedType;
+import io.polarj.sql.value.type.ResultColumn;
 import org.apache.calcite.rel.type.RelDataType;
 
 /**

@@ -5,7 +5,7 @@ import io.polarj.sql.bind.validate.MySqlValidator;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.Updatability;
 import io.polarj.sql.metadata.view.ViewDefinition;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 

@@ -3,13 +3,13 @@ package io.polarj.sql.bind;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.ViewAccess;
 import io.polarj.sql.bind.validate.ViewExpansion;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.parse.ast.MySqlInsert;
 import io.polarj.sql.parse.ast.Statement;
-import io.polarj.sql.session.Store;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 

@@ -4,8 +4,8 @@ import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import java.util.function.BiFunction;
 

@@ -25,6 +25,8 @@ import static io.polarj.sql.metadata.account.Privilege.XA_RECOVER_ADMIN;
 
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.ForeignKey;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.RecycleProcedures;
 import io.polarj.sql.metadata.account.AccountName;
@@ -51,8 +53,6 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.ViewCommand;
 import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -116,7 +116,7 @@ final class Authorizer {
 
   private Store store(TableName written) {
     TableName name = written.qualified(session.currentSchema());
-    return Store.resolve(session, name.schema(), name.name());
+    return session.tables().resolve(name.schema(), name.name());
   }
 
   /** Null means the current database. */

@@ -21,7 +21,7 @@ import io.polarj.sql.parse.ast.Show;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.ViewCommand;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

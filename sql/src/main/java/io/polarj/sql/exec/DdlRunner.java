@@ -13,6 +13,7 @@ import io.polarj.sql.bind.BoundQuery;
 import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.system.StoredViews;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.DdlExecutor;
@@ -22,7 +23,6 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.variable.HintedVariables;
 import io.polarj.sql.value.type.ParameterType;
@@ -172,7 +172,7 @@ public final class DdlRunner {
             create,
             bound.columns(),
             (database, name) -> catalogTables.resolve(BindInputs.of(session), database, name));
-    TableStore store = Store.declared(create.temporary()).tables(session);
+    TableStore store = session.tables().in(Store.declared(create.temporary()));
     boolean exists =
         schema != null
             && (store.catalog().table(schema, create.name().name()) != null

@@ -1,14 +1,13 @@
 package io.polarj.sql.exec;
 
 import io.polarj.engine.api.ObjectName;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.ast.AlterMethod.Lock;
 import io.polarj.sql.parse.ast.PartitionAction;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -123,7 +122,9 @@ final class DdlTarget {
   }
 
   private static boolean needsLock(TableName name, Session session) {
-    return Store.resolve(session, qualified(name, session).schema(), name.name())
+    return session
+        .tables()
+        .resolve(qualified(name, session).schema(), name.name())
         .has(Capability.LOCKS);
   }
 

@@ -7,6 +7,10 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.temporary.TemporaryUndo;
 import io.polarj.platform.spill.SpillSpace;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
+import io.polarj.sql.context.StoredPrograms;
+import io.polarj.sql.context.TableActivity;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.statement.InsertPlan;
@@ -20,14 +24,10 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.plan.estimate.ValueEstimates;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
-import io.polarj.sql.session.StoredPrograms;
-import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.RowQueue;
-import io.polarj.sql.session.spill.StatementMemory;
 import io.polarj.sql.session.variable.HintedVariables;
+import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.spill.StatementMemory;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -132,7 +132,7 @@ final class PlanRunner {
   }
 
   private void run(StatementPlan plan, Execution execution, ResultSink sink) {
-    Session session = execution.session();
+    Session session = Session.of(execution);
     if (!session.inStoredProgram()) {
       session.statistics().runs(plan);
     }

@@ -3,7 +3,7 @@ package io.polarj.sql.exec;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.ResultDefinitions;
 import io.polarj.sql.parse.ast.MySqlInsert;
 import io.polarj.sql.parse.ast.Statement.CreateTable;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

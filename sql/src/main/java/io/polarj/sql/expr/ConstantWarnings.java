@@ -1,6 +1,6 @@
 package io.polarj.sql.expr;
 
-import io.polarj.sql.session.Warnings;
+import io.polarj.sql.context.Warnings;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;

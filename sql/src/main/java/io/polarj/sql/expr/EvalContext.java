@@ -1,12 +1,12 @@
 package io.polarj.sql.expr;
 
+import io.polarj.sql.context.EvalSettings;
+import io.polarj.sql.context.QueryContext;
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.SqlMode;
-import io.polarj.sql.session.EvalSettings;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Warnings;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.spill.StatementMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -25,7 +25,7 @@ public class EvalContext {
   private static final int LONG_VALUE = 1000;
   private final Object[] parameters;
   private final EvalSettings settings;
-  private final Session session;
+  private final QueryContext session;
   private Object[][] outerRows = new Object[0][];
   private IdentityHashMap<Object, Object> states;
   private boolean strict;
@@ -39,7 +39,7 @@ public class EvalContext {
   /** The warnings of the constant that a batch run is evaluating, or null. */
   private List<Warnings.Entry> deferred;
 
-  public EvalContext(Object[] parameters, Session session) {
+  public EvalContext(Object[] parameters, QueryContext session) {
     this.parameters = parameters == null ? NONE : parameters;
     this.settings = session;
     this.session = session;
@@ -110,7 +110,7 @@ public class EvalContext {
   }
 
   /** Fails on a worker of a parallel scan, so use {@link #settings} where that suffices. */
-  public Session session() {
+  public QueryContext session() {
     requireSessionThread();
     return session;
   }
@@ -211,7 +211,7 @@ public class EvalContext {
 
   /** Reserves memory until the statement ends, for state that cannot spill. */
   public void keep(long bytes) {
-    memory().newReservation().grow(bytes);
+    memory().allocateBuffer().add(bytes);
   }
 
   /** Handles a division by zero, whose result is NULL. */

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr;
 
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.spill.StatementMemory;
 import io.polarj.sql.value.geometry.GeoJsonWriter;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.json.JsonText;
@@ -27,7 +27,7 @@ public final class LargeValues {
   /** Building or reading a value of this length takes about a millisecond. */
   private static final int LONG_STEP_LENGTH = 1 << 18;
 
-  private record Slot(Object place, Reservation reservation) {}
+  private record Slot(Object place, Allocation allocation) {}
 
   private final StatementMemory memory;
   private final List<Slot> stack = new ArrayList<>();
@@ -90,18 +90,18 @@ public final class LargeValues {
   private void hold(Object place, long bytes) {
     Slot slot = byPlace.get(place);
     if (slot == null) {
-      slot = new Slot(place, memory.newReservation());
+      slot = new Slot(place, memory.allocate());
       byPlace.put(place, slot);
       stack.add(slot);
     }
-    slot.reservation().resize(bytes);
+    slot.allocation().resize(bytes);
   }
 
   private void releaseFrom(int depth) {
     while (stack.size() > depth) {
       Slot slot = stack.removeLast();
       byPlace.remove(slot.place());
-      slot.reservation().release();
+      slot.allocation().close();
     }
   }
 }

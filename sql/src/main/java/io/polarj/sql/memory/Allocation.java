@@ -3,16 +3,20 @@ package io.polarj.sql.memory;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The counted size of one structure of a connection. The owner resizes it before the structure
- * grows. Shrinking never fails. One thread at a time.
+ * The counted size of one structure of a connection or a statement. The owner resizes it before the
+ * structure grows. Shrinking never fails. One thread at a time.
  */
 @NullMarked
 public final class Allocation implements AutoCloseable {
-  private final ConnectionMemory memory;
+  private final MemoryAccount memory;
   private long bytes;
 
+  public Allocation(MemoryAccount memory) {
+    this(memory, 0);
+  }
+
   /** The caller has taken {@code bytes}. */
-  Allocation(ConnectionMemory memory, long bytes) {
+  Allocation(MemoryAccount memory, long bytes) {
     this.memory = memory;
     this.bytes = bytes;
   }
@@ -32,7 +36,14 @@ public final class Allocation implements AutoCloseable {
     return true;
   }
 
-  /** Throws error 4081 or 4082, and keeps the size, if a limit forbids the new one. */
+  /** For a buffer that can spill. Returns false, and keeps the size, if it should spill instead. */
+  public boolean tryGrow(long more) {
+    boolean granted = memory.tryTakeSpillable(more, bytes + more);
+    bytes += granted ? more : 0;
+    return granted;
+  }
+
+  /** Throws the account's error, and keeps the size, if a limit forbids the new one. */
   public void resize(long newBytes) {
     if (!tryResize(newBytes)) {
       throw memory.refusal(newBytes - bytes);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * touch no shared state, and run however full the pool is.
  */
 @NullMarked
-public final class ConnectionMemory implements AutoCloseable {
+public final class ConnectionMemory implements MemoryAccount, AutoCloseable {
   public static final long GUARANTEED_BYTES = 128 << 10;
 
   private static final long STEP_BYTES = 16 << 10;
@@ -46,7 +46,7 @@ public final class ConnectionMemory implements AutoCloseable {
 
   /** Returns an empty allocation. */
   public Allocation allocate() {
-    return new Allocation(this, 0);
+    return new Allocation(this);
   }
 
   /** Returns an allocation of that size, or throws error 4081 or 4082. */
@@ -96,7 +96,7 @@ public final class ConnectionMemory implements AutoCloseable {
     return maxBytes;
   }
 
-  /** Returns false, and takes nothing, if a limit forbids it. */
+  @Override
   public synchronized boolean tryTake(long bytes) {
     long more = shortfall(bytes);
     if (exceedsOwnLimit(bytes)
@@ -107,7 +107,8 @@ public final class ConnectionMemory implements AutoCloseable {
     return true;
   }
 
-  /** For a buffer that would then have {@code bufferBytes}. It leaves half of each limit free. */
+  /** A buffer leaves half of each limit free. */
+  @Override
   public synchronized boolean tryTakeSpillable(long bytes, long bufferBytes) {
     long more = shortfall(bytes);
     if (usedBytes + bytes > connectionLimit.getAsLong() / 2
@@ -118,7 +119,7 @@ public final class ConnectionMemory implements AutoCloseable {
     return true;
   }
 
-  /** The error for a request that {@link #tryTake} has refused. */
+  @Override
   public synchronized SqlException refusal(long bytes) {
     if (exceedsOwnLimit(bytes)) {
       return SqlError.CONNECTION_MEMORY_LIMIT.with(connectionLimit.getAsLong(), usedBytes, bytes);
@@ -129,6 +130,7 @@ public final class ConnectionMemory implements AutoCloseable {
         : SqlError.GLOBAL_CONNECTION_MEMORY_LIMIT.with(poolLimit(), usedBytes, bytes);
   }
 
+  @Override
   public synchronized void release(long bytes) {
     usedBytes -= bytes;
     long surplus = takenBytes - share(usedBytes);

@@ -3,14 +3,14 @@ package io.polarj.sql.operator;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.QueryContext;
+import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
+import io.polarj.sql.context.TableActivity;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.monitor.TableActivity;
 import io.polarj.sql.value.fulltext.FullTextSearch;
 import io.polarj.sql.value.fulltext.SearchContext;
 import io.polarj.sql.value.fulltext.SearchRequest;
@@ -54,7 +54,8 @@ public final class Execution extends EvalContext implements SearchContext {
   private long subQueryRuns;
   private Map<SearchRequest, FullTextSearch> searches;
 
-  public Execution(Object[] parameters, Session session, Transaction transaction, Table[] tables) {
+  public Execution(
+      Object[] parameters, QueryContext session, Transaction transaction, Table[] tables) {
     super(parameters, session);
     this.transaction = transaction;
     this.tables = tables;
@@ -177,7 +178,7 @@ public final class Execution extends EvalContext implements SearchContext {
     if (++ticks == nextCheckTick) {
       check();
       if (transaction != null && workerCounts == null) {
-        session().transactions().countLocks();
+        session().countLocks();
       }
     }
   }

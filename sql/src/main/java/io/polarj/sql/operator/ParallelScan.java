@@ -1,11 +1,11 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.RowCursor;
+import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.QueryVariables;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.spill.StatementMemory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -87,18 +87,18 @@ public final class ParallelScan implements RowSource, StatementMemory.Resource {
 
   /** The reducer that keeps all rows. */
   public static Result buffer(RowSource rows, Execution worker) {
-    Reservation reservation = worker.memory().newReservation();
+    Allocation allocation = worker.memory().allocateBuffer();
     Deque<Object[]> buffered = new ArrayDeque<>();
     for (Object[] row = rows.next(); row != null; row = rows.next()) {
-      reserve(reservation, HeapSize.of(row));
+      reserve(allocation, HeapSize.of(row));
       buffered.add(row);
     }
     return () -> RowSource.of(buffered::poll);
   }
 
   /** Reserves memory on a worker, which cannot spill. */
-  public static void reserve(Reservation reservation, long bytes) {
-    if (!reservation.tryGrow(bytes)) {
+  public static void reserve(Allocation allocation, long bytes) {
+    if (!allocation.tryGrow(bytes)) {
       throw new NeedsSessionThread("out of work memory");
     }
   }

@@ -1,12 +1,13 @@
 package io.polarj.sql.operator;
 
 import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
+import io.polarj.sql.context.QueryContext;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.convert.TypedValue;
-import io.polarj.sql.session.Session;
 import io.polarj.sql.value.temporal.PointInTime;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
@@ -20,14 +21,16 @@ public final class PastTables {
   public static Table open(Table current, Expr time, Execution execution) {
     Object result = time.eval(Execution.NO_ROW, execution);
     Object value = result instanceof TypedValue typed ? typed.value() : result;
-    Session session = execution.session();
-    return open(current, PointInTime.of(value, session.timeZone()), session);
+    QueryContext session = execution.session();
+    return open(
+        current, PointInTime.of(value, session.timeZone()), execution.transaction(), session);
   }
 
   /** Throws error 1412, with the oldest time available, if the table's history lacks the time. */
-  public static Table open(Table current, Instant time, Session session) {
+  public static Table open(
+      Table current, Instant time, Transaction transaction, QueryContext session) {
     try {
-      return current.asOf(session.transactions().require(), time);
+      return current.asOf(transaction, time);
     } catch (EngineException.HistoryUnavailable e) {
       session.placement().preferPrimary(); // The primary knows more recent times than a replica.
       String oldest =

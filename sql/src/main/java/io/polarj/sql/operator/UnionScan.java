@@ -2,8 +2,8 @@ package io.polarj.sql.operator;
 
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Savepoint;
-import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.KeyTable;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.polarj.sql.operator;
 
-import io.polarj.sql.session.Session;
+import io.polarj.sql.context.QueryContext;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,5 +19,5 @@ public interface VirtualRows {
   double estimatedRows();
 
   /** All rows that satisfy the conditions, and possibly others. */
-  Stream<Object[]> rows(Session session, List<NameCondition> conditions);
+  Stream<Object[]> rows(QueryContext session, List<NameCondition> conditions);
 }

@@ -1,10 +1,10 @@
 package io.polarj.sql.operator;
 
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.SpillList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,7 +41,7 @@ public record VirtualScanNode(
     private final VirtualScanNode node;
     private final Execution execution;
     private final SpillList<Object[]> rows;
-    private final Reservation copies;
+    private final Allocation copies;
     private long longestRow;
     private List<NameCondition> latest;
 
@@ -49,7 +49,7 @@ public record VirtualScanNode(
       this.node = node;
       this.execution = execution;
       this.rows = SpillList.ofRows(execution.memory());
-      this.copies = execution.memory().newReservation();
+      this.copies = execution.memory().allocate();
     }
 
     private void add(Object[] row) {
@@ -83,7 +83,7 @@ public record VirtualScanNode(
         @Override
         public void close() {
           try (rows) {
-            copies.release();
+            copies.close();
             reader.close();
           }
         }

@@ -1,7 +1,7 @@
 package io.polarj.sql.operator;
 
+import io.polarj.sql.context.EvalSettings;
 import io.polarj.sql.metadata.variable.SystemVariable;
-import io.polarj.sql.session.EvalSettings;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
 

@@ -19,7 +19,7 @@ import io.polarj.sql.session.BinlogFormat;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionBinlog;
 import io.polarj.sql.session.binlog.DumpRequest;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.variable.Variables;
@@ -9,7 +10,6 @@ import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionRegistry;
-import io.polarj.sql.session.monitor.StatusCounter;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.slf4j.Logger;

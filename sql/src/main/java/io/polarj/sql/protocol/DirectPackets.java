@@ -2,6 +2,7 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.packet.BlockingChannel;
 import io.polarj.sql.protocol.packet.Compression;
@@ -14,7 +15,6 @@ import io.polarj.sql.protocol.packet.ReadAhead;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
-import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 

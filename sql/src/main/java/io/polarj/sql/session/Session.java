@@ -4,6 +4,16 @@ import io.polarj.engine.api.Client;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.platform.FormatLevel;
+import io.polarj.sql.context.EvalSettings;
+import io.polarj.sql.context.FunctionContext;
+import io.polarj.sql.context.PlanningContext;
+import io.polarj.sql.context.QueryContext;
+import io.polarj.sql.context.StatementCounters;
+import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.context.StoredPrograms;
+import io.polarj.sql.context.Warnings;
+import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.HeapGuard;
@@ -15,7 +25,6 @@ import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ParserOptions;
 import io.polarj.sql.session.monitor.SessionStatistics;
-import io.polarj.sql.session.monitor.StatusCounter;
 import java.time.Instant;
 import java.util.function.Consumer;
 
@@ -24,7 +33,7 @@ import java.util.function.Consumer;
  * parts, such as the end of a statement. Used by the connection's thread only, except for {@link
  * #kill}, {@link #process} and the {@link EvalSettings}.
  */
-public final class Session implements EvalSettings {
+public final class Session implements QueryContext {
   /** The state itself, its encoded form, and the frame that carries it. */
   private static final int PROXIED_STATE_COPIES = 3;
 
@@ -52,6 +61,9 @@ public final class Session implements EvalSettings {
   private final SessionStatistics statistics = new SessionStatistics();
   private final Client client = new SessionClient(this);
   private final SessionPlanKey planKey = new SessionPlanKey();
+  private final SessionTables tables = new SessionTables(this);
+  private final PlanningContext planning = new SessionPlanning(this);
+  private final FunctionContext functions = new SessionFunctionState(this);
   private Consumer<StateKey> changes = _ -> {};
   private int stateCopies = 1;
   private StoredPrograms programs;
@@ -75,7 +87,7 @@ public final class Session implements EvalSettings {
             memory,
             new StatementHeap(HeapGuard.PROCESS, memory, new HeapOwner(this)),
             services.clock());
-    this.warnings = new Warnings(variables, memory.allocate(), this::stateBytes);
+    this.warnings = new Warnings(this, memory.allocate(), this::stateBytes);
     TableLocks tableLocks = new TableLocks(engine, client, memory.allocate());
     this.locks = new SessionLocks(engine, this, tableLocks);
     this.ddl = new SessionDdl(this, tableLocks);
@@ -100,6 +112,16 @@ public final class Session implements EvalSettings {
             memory);
     this.xa = new SessionXa(this, transactions);
     this.audit = new SessionAudit(this, services.sessions().audit());
+  }
+
+  /** The whole session of a running statement, for the layers above the planner. */
+  public static Session of(EvalContext statement) {
+    return of(statement.session());
+  }
+
+  /** Like {@link #of(EvalContext)}. A session is the only kind of {@link QueryContext}. */
+  public static Session of(QueryContext context) {
+    return (Session) context;
   }
 
   /** The pool has its share of the heap that the catalog leaves. */
@@ -148,10 +170,12 @@ public final class Session implements EvalSettings {
     return statement;
   }
 
+  @Override
   public StatementCounters counters() {
     return counters;
   }
 
+  @Override
   public Warnings warnings() {
     return warnings;
   }
@@ -188,6 +212,7 @@ public final class Session implements EvalSettings {
     return consistency;
   }
 
+  @Override
   public SessionPlacement placement() {
     return placement;
   }
@@ -200,6 +225,7 @@ public final class Session implements EvalSettings {
     return tracker;
   }
 
+  @Override
   public SessionStatistics statistics() {
     return statistics;
   }
@@ -208,11 +234,35 @@ public final class Session implements EvalSettings {
     return audit;
   }
 
+  public SessionTables tables() {
+    return tables;
+  }
+
+  @Override
+  public PlanningContext planning() {
+    return planning;
+  }
+
+  @Override
+  public FunctionContext functions() {
+    return functions;
+  }
+
+  @Override
+  public void countLocks() {
+    transactions.countLocks();
+  }
+
+  @Override
+  public void requireFormat(FormatLevel level, String feature) {
+    services.engine().requireFormat(level, feature);
+  }
+
   Client client() {
     return client;
   }
 
-  /** Null for a session without an executor. */
+  @Override
   public StoredPrograms programs() {
     return programs;
   }
@@ -221,16 +271,17 @@ public final class Session implements EvalSettings {
     programs = interpreter;
   }
 
+  @Override
   public boolean inStoredProgram() {
     return programs != null && programs.running();
   }
 
-  /** The privileges of the account that logged in, or of a running routine's definer. */
+  @Override
   public Privileges privileges() {
     return security.privileges();
   }
 
-  /** The current database, or null. */
+  @Override
   public String currentSchema() {
     return database.name();
   }

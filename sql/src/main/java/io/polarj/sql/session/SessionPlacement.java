@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
+import io.polarj.sql.context.PrimaryRouting;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
@@ -17,7 +18,7 @@ import java.util.Set;
  * that a statement is a read; the node that receives it makes the decision. For a direct client,
  * nothing is ever redirected. Used by the connection's thread only.
  */
-public final class SessionPlacement {
+public final class SessionPlacement implements PrimaryRouting {
   /** The errors of a replica that the primary would probably not have had. */
   private static final Set<ErrorCode> REPLICA_FAULTS =
       Set.of(
@@ -91,7 +92,7 @@ public final class SessionPlacement {
     return startedInTransaction ? 1 : 2;
   }
 
-  /** Sends the statement to the primary if the proxy has offloaded it to a replica. */
+  @Override
   public void requirePrimary() {
     if (offloaded()) {
       throw new Redirect(Redirect.Reason.NEEDS_PRIMARY);
@@ -117,7 +118,7 @@ public final class SessionPlacement {
     }
   }
 
-  /** Inside a read-only transaction, the snapshot matters more than the node. */
+  @Override
   public void preferPrimary() {
     if (!startedInTransaction) {
       requirePrimary();

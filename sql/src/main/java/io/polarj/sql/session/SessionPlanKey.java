@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.context.ReadLocking;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.VariableValues;
 import java.util.Objects;

@@ -7,6 +7,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.api.TransactionStatus;
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.sql.context.ReadLocking;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.memory.Allocation;

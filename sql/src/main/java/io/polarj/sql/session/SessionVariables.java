@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.metadata.variable.CharsetVariables;

@@ -11,7 +11,7 @@ import io.polarj.sql.metadata.variable.TrackingVariables.TransactionInfo;
 import io.polarj.sql.session.SessionTracker.Change;
 import io.polarj.sql.session.TransactionActivity.Commit;
 import io.polarj.sql.session.TransactionActivity.Event;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -22,9 +21,6 @@ import java.util.concurrent.locks.ReentrantLock;
  * term ends. The new one grants nothing during a grace period, in which their holders reclaim them.
  */
 public final class UserLocks {
-  /** The SQL functions that use these locks. */
-  public static final Set<String> FUNCTIONS =
-      Set.of("GET_LOCK", "RELEASE_LOCK", "RELEASE_ALL_LOCKS", "IS_USED_LOCK", "IS_FREE_LOCK");
 
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

@@ -11,7 +11,7 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.TestSessions;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.junit.jupiter.api.Test;

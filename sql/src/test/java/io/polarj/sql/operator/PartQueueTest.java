@@ -6,7 +6,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.TestSessions;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.spill.StatementMemory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -6,8 +6,8 @@ import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Vectors;
 import io.polarj.sql.expr.aggregate.Accumulator;
 import io.polarj.sql.expr.aggregate.Aggregation;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -22,19 +22,19 @@ final class Accumulators implements GroupStates {
   private final Aggregation aggregation;
   private final boolean firstRowDecides;
   private final Execution context;
-  private final Reservation memory;
+  private final Allocation memory;
   private final List<Accumulator> accumulators = new ArrayList<>();
 
   Accumulators(Aggregation aggregation, boolean firstRowDecides, Execution context) {
     this.aggregation = aggregation;
     this.firstRowDecides = firstRowDecides;
     this.context = context;
-    this.memory = context.memory().newReservation();
+    this.memory = context.memory().allocateBuffer();
   }
 
   @Override
   public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Reservation partMemory) {
+      List<Vector> arguments, Groups groups, Execution worker, Allocation partMemory) {
     if (firstRowDecides) {
       List<Vector> first =
           arguments.stream().map(each -> each.take(groups.firstRows()).kept(partMemory)).toList();

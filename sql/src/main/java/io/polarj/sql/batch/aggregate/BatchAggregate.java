@@ -9,8 +9,8 @@ import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ public record BatchAggregate(
 
   private final class Table {
     private final BatchRun run;
-    private final Reservation memory;
+    private final Allocation memory;
     private final GroupNumbers numbers;
     private final List<GroupStates> states;
     private final int[] keyPositions = IntStream.range(0, groupFields.length).toArray();
@@ -58,12 +58,12 @@ public record BatchAggregate(
 
     Table(BatchRun run) {
       this.run = run;
-      this.memory = run.newReservation();
+      this.memory = run.allocateBuffer();
       this.numbers = new GroupNumbers(groupTypes, run);
       this.states = calls.stream().map(call -> call.newStates(run)).toList();
     }
 
-    Runnable reduce(Batch batch, Execution worker, Reservation partMemory) {
+    Runnable reduce(Batch batch, Execution worker, Allocation partMemory) {
       List<Vector> fields = batch.fields(groupFields);
       Groups groups = Groups.of(batch.size(), fields);
       Batch firstRows =

@@ -41,7 +41,7 @@ public record Call(
         type.kind() == TypeKind.DECIMAL
             || (MySqlTypes.isInteger(type) && type.kind() != TypeKind.BIT);
     if (isSum() && exact && result.kind() == TypeKind.DECIMAL) {
-      return new ExactSums(type, name.equals("AVG"), run.newReservation());
+      return new ExactSums(type, name.equals("AVG"), run.allocateBuffer());
     }
     if (isSum() && NumericTypes.isApproximate(type)) {
       return new DoubleSums(name.equals("AVG"));

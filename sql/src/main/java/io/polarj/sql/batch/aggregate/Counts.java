@@ -3,8 +3,8 @@ package io.polarj.sql.batch.aggregate;
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -16,7 +16,7 @@ final class Counts implements GroupStates {
 
   @Override
   public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Reservation memory) {
+      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
     Abandoned.unlessReserved(memory, (long) Integer.BYTES * groups.count());
     int[] ids = groups.ids();
     long[][] required = arguments.stream().map(Vector::numbers).toArray(long[][]::new);

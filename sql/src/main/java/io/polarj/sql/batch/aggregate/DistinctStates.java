@@ -7,8 +7,8 @@ import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.KeyCoder;
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ final class DistinctStates implements GroupStates {
   private final LongTable seen;
 
   DistinctStates(GroupStates inner, List<ColumnType> types, BatchRun run) {
-    Reservation memory = run.newReservation();
+    Allocation memory = run.allocateBuffer();
     this.inner = inner;
     this.run = run;
     this.coders = types.stream().map(type -> KeyCoder.of(type, run.local().memory())).toList();
@@ -37,7 +37,7 @@ final class DistinctStates implements GroupStates {
 
   @Override
   public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Reservation memory) {
+      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
     Vector ids = numbers(groups.ids());
     List<Vector> withGroup = Stream.concat(arguments.stream(), Stream.of(ids)).toList();
     int[] rows = Groups.of(ids.size(), withGroup).firstRows();
@@ -68,13 +68,13 @@ final class DistinctStates implements GroupStates {
     }
     Vector numbers = groupOfRow.take(fresh);
     Groups groups = Groups.of(fresh.length, List.of(numbers));
-    Reservation memory = run.newReservation();
+    Allocation memory = run.allocateBuffer();
     inner
         .reduce(
             arguments.stream().map(each -> each.take(fresh)).toList(), groups, run.local(), memory)
         .mergeInto(
             IntStream.of(groups.firstRows()).map(row -> (int) numbers.numbers()[row]).toArray());
-    memory.release();
+    memory.close();
   }
 
   @Override

@@ -4,8 +4,8 @@ import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -23,7 +23,7 @@ final class DoubleSums implements GroupStates {
 
   @Override
   public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Reservation memory) {
+      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
     long[] bits = doubles(arguments.getFirst());
     int[] ids = groups.ids();
     Abandoned.unlessReserved(memory, (long) (Long.BYTES + Integer.BYTES) * bits.length);

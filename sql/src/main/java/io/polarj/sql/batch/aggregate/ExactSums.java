@@ -9,8 +9,8 @@ import io.polarj.sql.batch.vector.Vectors;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.expr.function.Numbers;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -39,9 +39,9 @@ final class ExactSums implements GroupStates {
   /** The groups that have had a value of that form, whose decimals their sums therefore have. */
   private final BitSet inCommonForm = new BitSet();
 
-  private final Reservation restMemory;
+  private final Allocation restMemory;
 
-  ExactSums(ColumnType type, boolean average, Reservation restMemory) {
+  ExactSums(ColumnType type, boolean average, Allocation restMemory) {
     this.restMemory = restMemory;
     this.type = type;
     this.average = average;
@@ -49,7 +49,7 @@ final class ExactSums implements GroupStates {
 
   @Override
   public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Reservation memory) {
+      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
     Vector values = arguments.getFirst();
     Form.Decimal own = primitiveForm(values);
     Abandoned.unlessReserved(memory, (long) (Long.BYTES + Integer.BYTES) * groups.count());
@@ -109,7 +109,7 @@ final class ExactSums implements GroupStates {
     rests.merge(group, number, BigDecimal::add);
   }
 
-  private Partial reduceBoxed(Vector values, Groups groups, Reservation memory) {
+  private Partial reduceBoxed(Vector values, Groups groups, Allocation memory) {
     Abandoned.unlessReserved(memory, BIG_DECIMAL_BYTES * groups.count());
     int[] ownCounts = new int[groups.count()];
     BigDecimal[] ownSums = new BigDecimal[groups.count()];

@@ -5,8 +5,8 @@ import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
@@ -34,7 +34,7 @@ final class Extremes implements GroupStates {
 
   @Override
   public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Reservation memory) {
+      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
     Vector values = arguments.getFirst();
     LongBinaryOperator order = values.order(type);
     if (order == null) {

@@ -6,7 +6,7 @@ import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.KeyCoder;
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.memory.Allocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -19,7 +19,7 @@ final class GroupNumbers {
   private final LongTable table;
 
   GroupNumbers(List<ColumnType> types, BatchRun run) {
-    Reservation memory = run.newReservation();
+    Allocation memory = run.allocateBuffer();
     coders = types.stream().map(type -> KeyCoder.of(type, run.local().memory())).toList();
     table = new LongTable(types.size(), 0, bytes -> Abandoned.unlessReserved(memory, bytes));
   }
@@ -29,7 +29,7 @@ final class GroupNumbers {
   }
 
   /** Runs on a worker. The result numbers the rows, on the session's thread. */
-  Supplier<int[]> prepare(int rows, List<Vector> fields, Reservation memory) {
+  Supplier<int[]> prepare(int rows, List<Vector> fields, Allocation memory) {
     List<KeyCoder.Prepared> keys = new ArrayList<>();
     for (int i = 0; i < fields.size(); i++) {
       keys.add(coders.get(i).prepare(fields.get(i), memory));

@@ -2,8 +2,8 @@ package io.polarj.sql.batch.aggregate;
 
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +17,7 @@ interface GroupStates {
   }
 
   /** It reads no state, and reserves the memory of its result. */
-  Partial reduce(List<Vector> arguments, Groups groups, Execution worker, Reservation memory);
+  Partial reduce(List<Vector> arguments, Groups groups, Execution worker, Allocation memory);
 
   long bytesPerGroup();
 

@@ -81,7 +81,7 @@ public record BatchJoin(
       return Pipeline.EMPTY;
     }
     if (needsMatch && probeRows == null) {
-      ofProbe.addAll(table.filters(run.newReservation()));
+      ofProbe.addAll(table.filters(run.allocateBuffer()));
     }
     return (probeRows != null ? Pipeline.of(probeRows) : run.open(probe.operator, ofProbe))
         .then((batch, worker, out) -> new Probe(this, table, buildRows, batch, worker).join(out));
@@ -97,7 +97,7 @@ public record BatchJoin(
       if (key.probe().field() >= 0 && key.build().field() >= 0) {
         Vector values = probeRows.field(key.probe().field());
         if (values.form().equals(key.form())) {
-          KeyBitmap set = KeyBitmap.of(values, run.newReservation());
+          KeyBitmap set = KeyBitmap.of(values, run.allocateBuffer());
           filters.add(new KeyFilter(key.build().field(), values.min(), values.max(), set));
         }
       }

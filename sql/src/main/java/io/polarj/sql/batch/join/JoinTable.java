@@ -9,8 +9,8 @@ import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.KeyCoder;
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +34,7 @@ final class JoinTable {
   private final int[] rows;
 
   JoinTable(List<JoinKey> keys, Batch build, BatchRun run) {
-    Reservation memory = run.newReservation();
+    Allocation memory = run.allocateBuffer();
     this.keys = keys;
     this.coders =
         keys.stream()
@@ -63,10 +63,10 @@ final class JoinTable {
     for (int from = 0; from < build.size(); from += Batch.MAX_ROWS) {
       run.local().checkInterrupted();
       Batch slice = build.slice(from, Math.min(build.size(), from + Batch.MAX_ROWS));
-      Reservation memory = run.newReservation();
+      Allocation memory = run.allocateBuffer();
       long[] part = coder.prepare(value.eval(slice, run.local()), memory).intern();
       System.arraycopy(part, 0, numbers, from, part.length);
-      memory.release();
+      memory.close();
     }
     return numbers;
   }
@@ -102,7 +102,7 @@ final class JoinTable {
   }
 
   /** What the probe side's fields need to find a partner. */
-  List<KeyFilter> filters(Reservation memory) {
+  List<KeyFilter> filters(Allocation memory) {
     List<KeyFilter> filters = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       int field = keys.get(i).probe().field();
@@ -117,13 +117,13 @@ final class JoinTable {
 
   /** The keys of a probe batch, as numbers that compare with the build side's. */
   List<long[]> probeKeys(Batch batch, Execution worker) {
-    Reservation memory = worker.memory().newReservation();
+    Allocation memory = worker.memory().allocateBuffer();
     List<long[]> probe = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       Vector values = keys.get(i).probe().value().eval(batch, worker);
       probe.add(coders.get(i).prepare(values, memory).find());
     }
-    memory.release();
+    memory.close();
     return probe;
   }
 

@@ -4,8 +4,8 @@ import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -135,7 +135,7 @@ final class Probe {
     int[] left = Arrays.copyOf(probeRows, pairs);
     Batch candidates = joined(left, Arrays.copyOf(buildRows, pairs));
     pairs = 0;
-    Reservation memory = worker.memory().newReservation();
+    Allocation memory = worker.memory().allocateBuffer();
     int fields = join.probe().fields().length + join.build().fields().length;
     Abandoned.unlessReserved(memory, (long) Long.BYTES * left.length * (fields + ROW_VECTORS));
     Batch passed = join.condition().filter(candidates, worker);
@@ -145,7 +145,7 @@ final class Probe {
       }
     }
     out.accept(passed);
-    memory.release();
+    memory.close();
   }
 
   private Batch joined(int[] left, int[] right) {

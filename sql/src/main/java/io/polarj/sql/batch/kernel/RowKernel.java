@@ -7,9 +7,9 @@ import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Vectors;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.LargeValues;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
     List<Vector> columns = batch.fields(fields);
     @Nullable Object[] row = new Object[batch.width()];
     @Nullable Object[] results = new Object[inputs.count()];
-    Reservation memory = worker.memory().newReservation();
+    Allocation memory = worker.memory().allocateBuffer();
     for (int i = 0; i < results.length; i++) {
       if (i % ROWS_PER_CHECK == ROWS_PER_CHECK - 1) {
         worker.checkInterrupted();

@@ -2,13 +2,13 @@ package io.polarj.sql.batch.pipeline;
 
 import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.expr.ConstantWarnings;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PartQueue;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 public final class BatchRun implements AutoCloseable {
   /** Condenses a batch on a worker. The result runs on the session's thread, in the rows' order. */
   public interface Reducer {
-    Runnable reduce(Batch batch, Execution worker, Reservation memory);
+    Runnable reduce(Batch batch, Execution worker, Allocation memory);
   }
 
   /** The objects of a result that waits for the end of its part, besides its arrays. */
@@ -49,8 +49,8 @@ public final class BatchRun implements AutoCloseable {
     return local;
   }
 
-  public Reservation newReservation() {
-    return local.memory().newReservation();
+  public Allocation allocateBuffer() {
+    return local.memory().allocateBuffer();
   }
 
   public Pipeline open(BatchOperator operator, List<KeyFilter> filters) {
@@ -89,7 +89,7 @@ public final class BatchRun implements AutoCloseable {
 
   private static Function<Execution, List<Runnable>> task(Pipeline.Part part, Reducer reducer) {
     return worker -> {
-      Reservation memory = worker.memory().newReservation();
+      Allocation memory = worker.memory().allocateBuffer();
       List<Runnable> results = new ArrayList<>();
       part.emit(
           worker,
@@ -106,7 +106,7 @@ public final class BatchRun implements AutoCloseable {
   /** Keeps these fields of all rows in memory. */
   public Batch collect(Pipeline pipeline, int width, int[] fields) {
     List<Batch> batches = new ArrayList<>();
-    Reservation all = newReservation();
+    Allocation all = allocateBuffer();
     drain(
         pipeline,
         (batch, _, memory) -> {

@@ -2,7 +2,7 @@ package io.polarj.sql.batch.pipeline;
 
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.memory.Allocation;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ public final class KeyBitmap {
   }
 
   /** The numbers other than NULL. Returns null if they are too far apart for the memory. */
-  public static @Nullable KeyBitmap of(Vector keys, Reservation memory) {
+  public static @Nullable KeyBitmap of(Vector keys, Allocation memory) {
     long min = keys.min();
     long span = Math.max(min, keys.max()) - min;
     return span >= 0

@@ -1,6 +1,6 @@
 package io.polarj.sql.batch.vector;
 
-import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.memory.Allocation;
 import org.jspecify.annotations.NullMarked;
 
 /** Batch execution cannot continue, so the row operators run the plan instead. */
@@ -13,8 +13,8 @@ public final class Abandoned extends RuntimeException {
   }
 
   /** Reserves memory for batches, which cannot spill. */
-  public static void unlessReserved(Reservation reservation, long bytes) {
-    if (!reservation.tryGrow(bytes)) {
+  public static void unlessReserved(Allocation allocation, long bytes) {
+    if (!allocation.tryGrow(bytes)) {
       throw new Abandoned("out of work memory");
     }
   }

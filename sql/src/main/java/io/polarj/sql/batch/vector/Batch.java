@@ -1,6 +1,6 @@
 package io.polarj.sql.batch.vector;
 
-import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.memory.Allocation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -113,7 +113,7 @@ public final class Batch {
   }
 
   /** A copy of these fields that refers to nothing else; see {@link Vector#kept}. */
-  public Batch kept(int[] indexes, Reservation memory) {
+  public Batch kept(int[] indexes, Allocation memory) {
     Abandoned.unlessReserved(memory, OBJECT_BYTES + (long) Long.BYTES * width());
     return computed(size, width(), indexes, index -> field(index).kept(memory));
   }

@@ -2,11 +2,11 @@ package io.polarj.sql.batch.vector;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.KeyTable;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.StatementMemory;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -44,7 +44,7 @@ public final class KeyCoder {
   }
 
   /** Does the part of the work that any thread can do. */
-  public Prepared prepare(Vector vector, Reservation memory) {
+  public Prepared prepare(Vector vector, Allocation memory) {
     if (form == null) {
       Groups distinct = Groups.of(vector.size(), List.of(vector));
       @Nullable Object[] keys = keys(vector.take(distinct.firstRows()));

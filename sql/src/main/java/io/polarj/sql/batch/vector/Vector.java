@@ -3,8 +3,8 @@ package io.polarj.sql.batch.vector;
 import io.polarj.engine.api.ColumnValues;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.PartialDates;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
-import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.Arrays;
 import java.util.List;
@@ -100,7 +100,7 @@ public record Vector(long[] numbers, Form form) {
   }
 
   /** The same values, with a dictionary of only their own, and with their memory reserved. */
-  public Vector kept(Reservation memory) {
+  public Vector kept(Allocation memory) {
     Abandoned.unlessReserved(memory, Batch.OBJECT_BYTES + (long) Long.BYTES * numbers.length);
     if (!(form instanceof Form.Dictionary)) {
       return this;

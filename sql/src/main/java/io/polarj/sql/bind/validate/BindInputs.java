@@ -1,16 +1,14 @@
 package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.temporary.TemporaryTables;
+import io.polarj.sql.context.PlanningContext;
+import io.polarj.sql.context.PrimaryRouting;
+import io.polarj.sql.context.QueryContext;
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
-import io.polarj.sql.session.CurrentStatement;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.SessionPlacement;
-import io.polarj.sql.session.TimeChoosers;
-import io.polarj.sql.session.UserVariable;
-import io.polarj.sql.session.variable.ReportedVariables;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -18,21 +16,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that the binder may use of a session. A plan can depend on each of these values, so a new one
- * also belongs in {@link Session#planKey}, or must keep its statement out of the plan cache. Used
- * by the connection's thread only.
+ * also belongs in the session's plan key, or must keep its statement out of the plan cache. Used by
+ * the connection's thread only.
  */
 @NullMarked
 public final class BindInputs {
-  private final Session session;
+  private final QueryContext session;
   private final boolean bindsCheck;
 
-  private BindInputs(Session session, boolean bindsCheck) {
+  private BindInputs(QueryContext session, boolean bindsCheck) {
     this.session = session;
     this.bindsCheck = bindsCheck;
   }
 
   /** For a CHECK, whose patterns must match the same rows in every sql_mode. */
-  public static BindInputs ofCheck(Session session) {
+  public static BindInputs ofCheck(QueryContext session) {
     return new BindInputs(session, true);
   }
 
@@ -41,7 +39,7 @@ public final class BindInputs {
     return bindsCheck || !sqlMode(SqlMode.NO_BACKSLASH_ESCAPES);
   }
 
-  public static BindInputs of(Session session) {
+  public static BindInputs of(QueryContext session) {
     return new BindInputs(session, false);
   }
 
@@ -55,16 +53,16 @@ public final class BindInputs {
 
   /** Runs {@code binding} with every system variable at its built-in default. */
   public <T> T withBuiltInDefaults(Supplier<T> binding) {
-    return session.variables().withBuiltInDefaults(binding);
+    return session.planning().withBuiltInDefaults(binding);
   }
 
   /** The value of {@code @@name}. */
   public @Nullable Object systemVariable(String name) {
-    return ReportedVariables.value(session, name);
+    return session.functions().systemVariable(name);
   }
 
   public UserVariable userVariable(String name) {
-    return session.variables().user(name);
+    return session.functions().userVariable(name);
   }
 
   public @Nullable String currentSchema() {
@@ -72,7 +70,7 @@ public final class BindInputs {
   }
 
   public TemporaryTables temporaryTables() {
-    return session.temporaryTables();
+    return session.planning().temporaryTables();
   }
 
   public Privileges privileges() {
@@ -80,32 +78,31 @@ public final class BindInputs {
   }
 
   public Privileges privilegesOf(AccountName definer) {
-    return session.security().privilegesOf(definer);
+    return session.planning().privilegesOf(definer);
   }
 
   /** The accounts that chose a past time through the session: for AS OF, or for other tables. */
   public List<Privileges> timeChoosers(boolean hasClause) {
-    TimeChoosers choosers = new TimeChoosers(session);
-    return hasClause ? choosers.ofClock() : choosers.ofVariable();
+    return session.planning().timeChoosers(hasClause);
   }
 
-  /** See {@link SessionPlacement#requirePrimary}. */
+  /** See {@link PrimaryRouting#requirePrimary}. */
   public void requirePrimary() {
     session.placement().requirePrimary();
   }
 
-  /** See {@link SessionPlacement#preferPrimary}. */
+  /** See {@link PrimaryRouting#preferPrimary}. */
   public void preferPrimary() {
     session.placement().preferPrimary();
   }
 
-  /** See {@link CurrentStatement#plansWith}. */
+  /** See {@link PlanningContext#plansWith}. */
   public void plansWith(long bytes) {
-    session.statement().plansWith(bytes);
+    session.planning().plansWith(bytes);
   }
 
   /** Counts a step of the work, and throws after KILL or the statement's deadline. */
   public void step() {
-    session.statement().step();
+    session.planning().step();
   }
 }

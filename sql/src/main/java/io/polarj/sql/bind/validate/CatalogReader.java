@@ -1,11 +1,11 @@
 package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.polarj.sql.bind.validate;
 
+import io.polarj.sql.context.Store;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.view.ViewDefinition;
-import io.polarj.sql.session.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
@@ -21,8 +22,6 @@ import io.polarj.sql.parse.ast.TableModifiers;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.TimeChoosers;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -233,7 +232,7 @@ public final class ViewExpansion {
     TableName name = TableNames.of(written).qualified(session.currentSchema());
     TableDef table = table(name.schema(), name.name());
     if (table != null && !lookup.virtual(name.schema())) {
-      TimeChoosers.requireReadable(table, choosers, privileges());
+      PastReads.requireReadable(table, choosers, privileges());
     }
   }
 

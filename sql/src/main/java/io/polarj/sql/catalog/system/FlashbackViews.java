@@ -2,8 +2,8 @@ package io.polarj.sql.catalog.system;
 
 import io.polarj.engine.api.EngineAdmin;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -6,10 +6,11 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.CatalogTables;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.SystemTables;
+import io.polarj.sql.context.QueryContext;
+import io.polarj.sql.context.TableActivity;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.monitor.TableActivity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -103,10 +104,10 @@ public final class InformationSchema {
     }
 
     @Override
-    public Stream<Object[]> rows(Session session, List<NameCondition> conditions) {
+    public Stream<Object[]> rows(QueryContext session, List<NameCondition> conditions) {
       CatalogSelection selection = new CatalogSelection(catalog);
       conditions.forEach(each -> selection.where(table.names().get(each.column()), each));
-      return table.visibleRows(session, selection);
+      return table.visibleRows(Session.of(session), selection);
     }
   }
 

@@ -10,6 +10,7 @@ import io.polarj.sql.bind.validate.TableLookup;
 import io.polarj.sql.bind.validate.ViewExpansion;
 import io.polarj.sql.catalog.ResultDefinitions;
 import io.polarj.sql.catalog.text.QueryText;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.Identifiers;
@@ -22,9 +23,7 @@ import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +88,7 @@ public final class StoredViews {
   /** The view with this name, or null if there is none or a temporary table hides it. */
   public ViewDefinition find(TableName written, Session session) {
     TableName name = written.qualified(session.currentSchema());
-    return !Store.resolve(session, name.schema(), name.name()).has(Capability.SHARED_CATALOG)
+    return !session.tables().resolve(name.schema(), name.name()).has(Capability.SHARED_CATALOG)
         ? null
         : ViewDefinition.TYPE.find(catalog.objects(), name.schema(), name.name());
   }

@@ -2,11 +2,11 @@ package io.polarj.sql.catalog.system;
 
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.validate.TableLookup;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.metadata.account.Resource;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,11 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.PastReads;
 import io.polarj.sql.catalog.SystemTables;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.SqlEngine;
@@ -18,10 +22,7 @@ import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.TimeChoosers;
-import io.polarj.sql.session.Warnings;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.temporal.PointInTime;
 import java.util.function.ToLongFunction;
@@ -54,7 +55,7 @@ final class ChecksumStatement {
   /** Returns null, and adds the reason to the diagnostics, if the name is not that of a table. */
   private TableDef find(TableName name) {
     Catalog catalog = engine.engine().catalog();
-    TableDef table = Store.find(session, name.schema(), name.name());
+    TableDef table = session.tables().find(name.schema(), name.name());
     if (table == null) {
       SqlException reason;
       if (!session.services().schemaExists(name.schema())) {
@@ -75,12 +76,17 @@ final class ChecksumStatement {
       session.locks().requireTable(named.schema(), named.name(), false);
     }
     Transaction transaction = session.transactions().beginStatement();
-    Table table = Store.of(named).open(session, named);
+    Table table = session.tables().open(named);
     String time = session.variable(QueryVariables.AS_OF_TIMESTAMP);
     if (!time.isEmpty() && Store.of(named).has(Capability.HISTORY)) {
-      TimeChoosers.requireReadable(
+      PastReads.requireReadable(
           table.def(), new TimeChoosers(session).ofVariable(), session.privileges());
-      table = PastTables.open(table, PointInTime.of(time, session.timeZone()), session);
+      table =
+          PastTables.open(
+              table,
+              PointInTime.of(time, session.timeZone()),
+              session.transactions().require(),
+              session);
     }
     ToLongFunction<Object[]> checksum =
         session

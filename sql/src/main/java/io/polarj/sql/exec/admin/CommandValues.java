@@ -1,12 +1,12 @@
 package io.polarj.sql.exec.admin;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.result.RowCollector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

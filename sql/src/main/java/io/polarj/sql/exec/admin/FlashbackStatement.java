@@ -6,7 +6,10 @@ import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.validate.PastReads;
 import io.polarj.sql.catalog.SystemTables;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.write.RowChecks;
@@ -18,8 +21,6 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.TimeChoosers;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.temporal.PointInTime;
@@ -49,7 +50,7 @@ record FlashbackStatement(SqlEngine engine, Session session) {
   }
 
   private TableDef find(TableName name) {
-    if (!Store.resolve(session, name.schema(), name.name()).has(Capability.HISTORY)
+    if (!session.tables().resolve(name.schema(), name.name()).has(Capability.HISTORY)
         || engine.engine().catalog().objects().hasView(name.schema(), name.name())
         || SystemTables.declared(name.schema(), name.name()) != null) {
       throw SqlError.WRONG_OBJECT.with(name.schema(), name.name(), "BASE TABLE");
@@ -62,9 +63,9 @@ record FlashbackStatement(SqlEngine engine, Session session) {
     Transaction transaction = execution.transaction();
     List<TableFlashback> flashbacks = new ArrayList<>();
     for (TableDef named : tables) {
-      Table table = Store.of(named).openChecked(session, transaction, named, true);
+      Table table = session.tables().openChecked(transaction, named, true);
       authorize(table.def());
-      Table past = PastTables.open(table, time, session);
+      Table past = PastTables.open(table, time, transaction, session);
       RowChecks checks = engine.rowChecks(table.def(), session);
       flashbacks.add(new TableFlashback(engine.engine(), table, past, checks, execution));
     }
@@ -88,7 +89,7 @@ record FlashbackStatement(SqlEngine engine, Session session) {
       // Skipping the triggers is no more than an account can do that may drop them.
       session.privileges().require(Privilege.TRIGGER, Store.resourceOf(table));
     }
-    TimeChoosers.requireReadable(table, new TimeChoosers(session).ofClock(), session.privileges());
+    PastReads.requireReadable(table, new TimeChoosers(session).ofClock(), session.privileges());
   }
 
   /**

@@ -5,7 +5,6 @@ import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
 
 /** Looks up the tables that administrative statements name. */
 final class NamedTables {
@@ -13,7 +12,7 @@ final class NamedTables {
 
   static TableDef require(TableName written, Session session) {
     TableName name = written.qualified(session.currentSchema());
-    TableDef table = Store.find(session, name.schema(), name.name());
+    TableDef table = session.tables().find(name.schema(), name.name());
     if (table == null) {
       throw SqlError.NO_SUCH_TABLE.with(name.schema(), name.name());
     }
@@ -25,7 +24,7 @@ final class NamedTables {
     TableName name = written.qualified(session.currentSchema());
     TableDef system = SystemTables.declared(name.schema(), name.name());
     if (!session.services().schemaExists(name.schema())
-        && Store.find(session, name.schema(), name.name()) == null) {
+        && session.tables().find(name.schema(), name.name()) == null) {
       throw SqlError.BAD_DB.with(name.schema());
     }
     return system == null ? require(written, session) : system;

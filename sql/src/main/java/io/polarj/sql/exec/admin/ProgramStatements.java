@@ -7,6 +7,8 @@ import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.catalog.SystemSchemas;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
@@ -31,8 +33,6 @@ import io.polarj.sql.parse.ast.ProgramDdl;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Definers;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.result.ResultSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,7 +188,9 @@ public final class ProgramStatements {
     if (!name.schema().equals(tableName.schema())) {
       throw SqlError.TRG_IN_WRONG_SCHEMA.with();
     }
-    if (!Store.resolve(session, tableName.schema(), tableName.name())
+    if (!session
+        .tables()
+        .resolve(tableName.schema(), tableName.name())
         .has(Capability.SHARED_CATALOG)) {
       throw SqlError.TRG_ON_TEMP_TABLE.with(tableName.name());
     }

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.admin;
 
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.VariableCatalog;
@@ -7,7 +8,6 @@ import io.polarj.sql.metadata.variable.VariableScope;
 import io.polarj.sql.parse.ast.Assignment;
 import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.variable.VariableAssignments;
 import io.polarj.sql.value.type.Collations;
 import java.math.BigDecimal;

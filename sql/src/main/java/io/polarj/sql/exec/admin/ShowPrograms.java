@@ -4,6 +4,7 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.ProgramText;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.event.Event;
@@ -15,7 +16,6 @@ import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.program.Trigger;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
 import java.time.LocalDateTime;
 import java.util.List;
 

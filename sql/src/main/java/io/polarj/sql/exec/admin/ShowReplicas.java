@@ -1,8 +1,8 @@
 package io.polarj.sql.exec.admin;
 
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionBinlog;
-import io.polarj.sql.session.variable.ReportedVariables;
 import java.util.Comparator;
 
 /**

@@ -12,6 +12,7 @@ import io.polarj.sql.catalog.system.StoredViews;
 import io.polarj.sql.catalog.text.CreateStatements;
 import io.polarj.sql.catalog.text.NameQuoting;
 import io.polarj.sql.catalog.text.TableDescription;
+import io.polarj.sql.context.Store;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.Temporals;
@@ -22,12 +23,11 @@ import io.polarj.sql.metadata.variable.VariableScope;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.Show;
 import io.polarj.sql.session.ProcessInfo;
+import io.polarj.sql.session.ReportedVariables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.variable.ReportedVariables;
 import io.polarj.sql.value.temporal.TimestampDefaults;
+import io.polarj.sql.value.type.ResultColumn;
 import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -251,7 +251,7 @@ public final class ShowStatement {
     if (definition.columns().stream().noneMatch(ColumnDef::autoIncrement)) {
       return 1;
     }
-    return Store.of(definition).open(session, definition).peekAutoIncrement();
+    return session.tables().open(definition).peekAutoIncrement();
   }
 
   private ShowTable tableStatus() {

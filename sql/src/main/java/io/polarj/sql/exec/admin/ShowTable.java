@@ -5,9 +5,9 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.List;
 

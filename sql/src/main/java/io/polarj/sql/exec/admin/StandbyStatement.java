@@ -7,8 +7,8 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.session.ClientTls;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /**

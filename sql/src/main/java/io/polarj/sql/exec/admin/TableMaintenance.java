@@ -21,6 +21,8 @@ import io.polarj.sql.bind.validate.PartitionNames;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.catalog.system.StoredViews;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.PartitionError;
 import io.polarj.sql.error.SqlError;
@@ -32,8 +34,6 @@ import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.plan.partition.PlacementCheck;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.geometry.CellGrids;
 import java.util.List;
@@ -69,7 +69,7 @@ final class TableMaintenance {
     for (TableName written : command.tables()) {
       TableName name = written.qualified(session.currentSchema());
       String full = name.schema() + "." + name.name();
-      TableDef table = Store.find(session, name.schema(), name.name());
+      TableDef table = session.tables().find(name.schema(), name.name());
       ViewDefinition view = views.find(name, session);
       if (view != null) {
         String problem =
@@ -150,7 +150,7 @@ final class TableMaintenance {
         result.row(
             full, named, "note", "Statistics come from the primary; run ANALYZE TABLE there");
       } else {
-        engine.statistics().analyze(Store.of(table).open(session, table));
+        engine.statistics().analyze(session.tables().open(table));
       }
     } else if (operation.equals("OPTIMIZE") && Store.of(table).has(Capability.IN_PLACE_DDL)) {
       if (session.writes().readOnlyEndpoint()) {
@@ -204,7 +204,7 @@ final class TableMaintenance {
   /** Returns a description of the problem, or null. Pages are verified when they are read. */
   private String check(TableDef definition) {
     Transaction transaction = session.transactions().require();
-    Table table = Store.of(definition).open(session, definition);
+    Table table = session.tables().open(definition);
     try {
       long expected = count(table, table.def().primary(), _ -> 1);
       for (IndexDef index : table.def().indexes()) {

@@ -6,8 +6,8 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.session.SessionXa;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.HexFormat;
 import java.util.List;
 

@@ -12,6 +12,8 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.catalog.text.ForeignKeyText;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.AlterPlan.Work;
 import io.polarj.sql.exec.write.KeyColumns;
@@ -19,8 +21,6 @@ import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.parse.ast.AlterMethod;
 import io.polarj.sql.parse.ast.Statement.AlterAction;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.session.binlog.ChangeCapture;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -48,7 +48,7 @@ final class AlterTableRun {
 
   AlterTableRun(Session session, Defaults defaults, TableDef old, ObjectName newName) {
     this.store = Store.of(old);
-    this.definitions = store.tables(session);
+    this.definitions = session.tables().in(store);
     this.session = session;
     this.defaults = defaults;
     this.old = old;

@@ -13,6 +13,8 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.SystemTables;
 import io.polarj.sql.catalog.TableOptions;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.variable.CharsetVariables;
@@ -34,8 +36,6 @@ import io.polarj.sql.parse.ast.Statement.RenameTable;
 import io.polarj.sql.parse.ast.Statement.Truncate;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.value.geometry.CellGrids;
 import io.polarj.sql.value.type.Collations;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class DdlExecutor {
         TableDef table = existing(truncate.table());
         Store store = Store.of(table);
         rules(store).requireTruncatable(table);
-        store.tables(session).truncateTable(table.schema(), table.name(), waitSeconds);
+        session.tables().in(store).truncateTable(table.schema(), table.name(), waitSeconds);
         reportRemoval(table);
       }
       case CreateIndex create ->
@@ -113,7 +113,7 @@ public final class DdlExecutor {
 
   private TableDef existing(TableName name) {
     String schema = schema(name);
-    TableDef table = Store.find(session, schema, name.name());
+    TableDef table = session.tables().find(schema, name.name());
     if (table == null) {
       throw engine.catalog().objects().hasView(schema, name.name())
           ? SqlError.WRONG_OBJECT.with(schema, name.name(), "BASE TABLE")
@@ -177,7 +177,7 @@ public final class DdlExecutor {
     if (!engine.catalog().schemaExists(schema)) {
       throw SqlError.BAD_DB.with(schema);
     }
-    Catalog catalog = store.tables(session).catalog();
+    Catalog catalog = session.tables().in(store).catalog();
     if (catalog.table(schema, table) == null && !catalog.objects().hasView(schema, table)) {
       return true;
     }
@@ -235,8 +235,8 @@ public final class DdlExecutor {
   private void create(Store store, TableDef table, List<Constraint> written) {
     new PrimaryKeyPolicy(session).checkCreated(table);
     List<ObjectName> related = new ArrayList<>(NewConstraints.parents(written, table.schema()));
-    related.addAll(store.tables(session).catalog().relatedTables(ObjectName.of(table)));
-    store.tables(session).blockWriters(related, waitSeconds);
+    related.addAll(session.tables().in(store).catalog().relatedTables(ObjectName.of(table)));
+    session.tables().in(store).blockWriters(related, waitSeconds);
     List<Constraint> constraints =
         NewConstraints.complete(written, List.of(), table, engine.catalog());
     TableDef definition = table.withConstraints(constraints);
@@ -249,14 +249,15 @@ public final class DdlExecutor {
         .capture()
         .createTable(
             () ->
-                new ReplicaEffects(store.tables(session).catalog(), session).ofCreation(definition),
-            () -> store.tables(session).createTable(stamped, waitSeconds));
+                new ReplicaEffects(session.tables().in(store).catalog(), session)
+                    .ofCreation(definition),
+            () -> session.tables().in(store).createTable(stamped, waitSeconds));
     DuplicateIndexes.afterDefining(definition, session);
     SpatialIndexWarnings.afterDefining(definition, session);
   }
 
   private ConstraintRules rules(Store store) {
-    return new ConstraintRules(store.tables(session).catalog(), store, session, defaults);
+    return new ConstraintRules(session.tables().in(store).catalog(), store, session, defaults);
   }
 
   /**
@@ -291,8 +292,9 @@ public final class DdlExecutor {
     List<String> unknown = new ArrayList<>();
     for (TableName name : drop.names()) {
       String schema = schema(name);
-      Store store = drop.temporary() ? Store.SESSION : Store.resolve(session, schema, name.name());
-      TableDef table = store.tables(session).catalog().table(schema, name.name());
+      Store store =
+          drop.temporary() ? Store.SESSION : session.tables().resolve(schema, name.name());
+      TableDef table = session.tables().in(store).catalog().table(schema, name.name());
       if (table == null) {
         unknown.add(schema + "." + name.name());
       } else if (tables.contains(table)) {
@@ -317,7 +319,7 @@ public final class DdlExecutor {
           .dropTable(
               t.schema(),
               t.name(),
-              () -> Store.of(t).tables(session).dropTable(t.schema(), t.name(), waitSeconds));
+              () -> session.tables().in(Store.of(t)).dropTable(t.schema(), t.name(), waitSeconds));
       reportRemoval(t);
     }
   }

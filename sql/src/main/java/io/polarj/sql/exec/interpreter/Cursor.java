@@ -4,9 +4,9 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.statement.ResultValues;
 import io.polarj.sql.metadata.program.ProgramVariable;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.RowSink;
-import io.polarj.sql.session.spill.RowQueue;
+import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /** An open cursor. It holds all of its rows, in memory or in a temporary file. */

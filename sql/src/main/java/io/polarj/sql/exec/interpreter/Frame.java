@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.interpreter;
 
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
@@ -7,7 +8,6 @@ import io.polarj.sql.metadata.program.ProgramVariable;
 import io.polarj.sql.metadata.program.Routine;
 import io.polarj.sql.parse.ast.Program;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Warnings;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package io.polarj.sql.exec.interpreter;
 
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.memory.Allocation;
@@ -8,7 +9,6 @@ import io.polarj.sql.parse.ast.Expression;
 import io.polarj.sql.parse.ast.Instruction;
 import io.polarj.sql.parse.ast.Instruction.Jump;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Warnings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

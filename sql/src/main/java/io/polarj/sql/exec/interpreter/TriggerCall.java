@@ -1,6 +1,8 @@
 package io.polarj.sql.exec.interpreter;
 
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.StoredPrograms;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.account.Resource;
@@ -8,8 +10,6 @@ import io.polarj.sql.metadata.program.Trigger;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.parse.ast.Program;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.StoredPrograms;
 
 /** Passes rows to a trigger and takes back its changes, with the privileges of its definer. */
 final class TriggerCall implements StoredPrograms.TriggerAction {

@@ -5,8 +5,8 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /** EXPLAIN ANALYZE: reads the rows of a statement without returning or changing them. */

@@ -6,8 +6,8 @@ import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.validate.PolarTable;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import java.util.List;
 import java.util.Set;
 

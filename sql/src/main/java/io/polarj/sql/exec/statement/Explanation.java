@@ -10,8 +10,8 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /** EXPLAIN: a row per table as MySQL prints it, or (FORMAT=TREE) the operators as a tree. */

@@ -8,7 +8,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.SpillList;
 import java.util.List;
 import java.util.function.Consumer;
 

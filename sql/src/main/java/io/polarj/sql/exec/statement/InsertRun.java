@@ -43,7 +43,7 @@ final class InsertRun implements AutoCloseable {
     this.def = target.table();
     this.writer = target.rows().open(execution, rowsExpected);
     this.execution = execution;
-    this.session = execution.session();
+    this.session = Session.of(execution);
     this.autoIncrement = def.autoIncrementColumn();
     boolean several = rowsExpected != 1;
     // Outside strict mode, only a single row of VALUES fails for a NULL.

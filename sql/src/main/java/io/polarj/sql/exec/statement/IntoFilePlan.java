@@ -8,9 +8,9 @@ import io.polarj.sql.metadata.program.OutputFile;
 import io.polarj.sql.metadata.variable.TableVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +34,7 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
 
   @Override
   public void run(Execution execution, ResultSink sink) {
-    Session session = execution.session();
+    Session session = Session.of(execution);
     session.privileges().requireGlobal(Privilege.FILE);
     session.placement().preferPrimary(); // LOAD DATA looks for the file on the primary's host.
     FieldWriter writer =

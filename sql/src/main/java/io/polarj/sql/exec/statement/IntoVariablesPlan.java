@@ -7,6 +7,7 @@ import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.metadata.program.VariableTarget;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.ProjectNode;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowSink;
 import java.time.LocalDateTime;
@@ -72,7 +73,7 @@ record IntoVariablesPlan(QueryPlan query, ProjectNode selectList, List<VariableT
       if (type.kind() == TypeKind.TIMESTAMP && value instanceof LocalDateTime utc) {
         value = Temporals.local(utc, execution.session().timeZone());
       }
-      ResultValues.assign(variables.get(i), value, type, execution.session());
+      ResultValues.assign(variables.get(i), value, type, Session.of(execution));
     }
   }
 }

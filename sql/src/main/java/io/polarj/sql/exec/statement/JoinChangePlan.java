@@ -8,10 +8,11 @@ import io.polarj.sql.exec.write.WriteTarget;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.KeyTable;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.SpillList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -169,6 +170,6 @@ record JoinChangePlan(
     }
     Object[] row = current.toArray();
     return change.set(values, row)
-        && change.write(writer, current, row, execution.session(), ignore);
+        && change.write(writer, current, row, Session.of(execution), ignore);
   }
 }

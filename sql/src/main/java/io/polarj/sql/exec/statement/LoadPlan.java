@@ -2,13 +2,13 @@ package io.polarj.sql.exec.statement;
 
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.load.FileSource;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.ast.LoadData;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.result.ResultSink;
 import java.io.IOException;
 import java.io.InputStream;

@@ -58,7 +58,7 @@ final class LoadRun {
     this.statement = statement;
     target = plan.target();
     this.execution = execution;
-    session = execution.session();
+    session = Session.of(execution);
     charset = LoadPlan.charset(statement, session);
     codec = TextCodec.of(charset);
     copies = session.writes().replicating() && charset == CharacterSet.BINARY;

@@ -65,7 +65,7 @@ final class NewRow {
     this.execution = execution;
     this.adjusts = adjusts;
     columns = target.table().columns();
-    session = execution.session();
+    session = Session.of(execution);
     autoIncrement = target.table().autoIncrementColumn();
     hasBeforeTrigger = writer.triggers().any(Trigger.Point.BEFORE_INSERT);
     states = new State[columns.size()];

@@ -8,8 +8,8 @@ import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /**
@@ -33,12 +33,12 @@ record QueryPlan(
 
   @Override
   public void run(Execution execution, ResultSink client) {
-    send(node, execution, LocalTimes.of(columns, execution.session(), client));
+    send(node, execution, LocalTimes.of(columns, Session.of(execution), client));
   }
 
   /** Sends the rows of {@link #node} or of its input, with TIMESTAMP values in UTC. */
   void send(PlanNode source, Execution execution, ResultSink sink) {
-    Session session = execution.session();
+    Session session = Session.of(execution);
     if (!session.variable(Variables.SQL_BIG_SELECTS)
         && largestEstimate(node) > session.variable(Variables.MAX_JOIN_SIZE)) {
       throw SqlError.TOO_BIG_SELECT.with();

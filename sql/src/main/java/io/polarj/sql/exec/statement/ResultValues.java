@@ -2,12 +2,12 @@ package io.polarj.sql.exec.statement;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.metadata.program.OutputFile;
 import io.polarj.sql.metadata.program.ProgramVariable;
 import io.polarj.sql.metadata.program.VariableTarget;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.value.type.MySqlTypes;
 
 /**

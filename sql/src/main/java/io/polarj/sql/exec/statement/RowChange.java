@@ -75,7 +75,7 @@ record RowChange(TableDef table, int offset, List<Assignment> assignments) {
 
   /** Unless {@code adjusts} is set, NULL for a NOT NULL column is an error in any sql_mode. */
   Object[] convertedValues(Object[] row, Execution execution, int rowNumber, boolean adjusts) {
-    Session session = execution.session();
+    Session session = Session.of(execution);
     Object[] values = new Object[assignments.size()];
     for (int i = 0; i < values.length; i++) {
       Assignment assignment = assignments.get(i);

@@ -8,8 +8,8 @@ import io.polarj.sql.plan.estimate.StatisticsUsed;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.plan.estimate.ValueEstimates;
 import io.polarj.sql.session.monitor.Explainable;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import java.util.Set;
 

@@ -21,6 +21,8 @@ import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.ViewAccess;
 import io.polarj.sql.catalog.system.InformationSchema;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.write.GeneratedColumns;
 import io.polarj.sql.exec.write.RowChecks;
@@ -48,8 +50,6 @@ import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.ScanLocking;
 import io.polarj.sql.plan.partition.Partitioner;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -339,13 +339,13 @@ public final class StatementPlanner {
   private WriteTarget target(
       PolarTable table, RowChecks viewChecks, boolean ignore, PlanContext context) {
     TableDef def = table.def();
-    RowChecks checks = viewChecks.andThen(RowChecks.of(def, binder, context.peek().session()));
+    RowChecks checks = viewChecks.andThen(RowChecks.of(def, binder, Session.of(context.peek())));
     return new WriteTarget(
         engine,
         def,
         context.ordinal(def),
         table.namedLeaves(),
-        new GeneratedColumns(def, context.peek().session()),
+        new GeneratedColumns(def, Session.of(context.peek())),
         checks,
         ignore);
   }

@@ -13,7 +13,6 @@ import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Store;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +64,7 @@ public final class StatementTables {
     boolean unchanged = true;
     for (int i : order) {
       TableDef def = defs.get(i);
-      tables[i] = Store.of(def).openChecked(session, transaction, def, written.test(def));
+      tables[i] = session.tables().openChecked(transaction, def, written.test(def));
       unchanged &= matches(tables[i], def);
     }
     return unchanged ? tables : null;
@@ -76,7 +75,7 @@ public final class StatementTables {
    * definition, which happens only on a standby: its locks do not delay the source's DDL.
    */
   static Table reopen(Session session, TableDef def) {
-    Table table = Store.of(def).open(session, def);
+    Table table = session.tables().open(def);
     if (!matches(table, def)) {
       throw new EngineException.TableChanged(ObjectName.of(def).toString());
     }

@@ -8,8 +8,9 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.SpillList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -112,7 +113,7 @@ public record UpdatePlan(
     Object[] values = (Object[]) computed[1];
     boolean written =
         assigned == null
-            ? change.write(writer, current, values, execution.session(), target.ignore())
+            ? change.write(writer, current, values, Session.of(execution), target.ignore())
             : writer.assign(current, assigned, values);
     return written ? 1 : 0;
   }

@@ -12,7 +12,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.SpillList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,7 +77,7 @@ final class DeferredKeyCheck {
         execution.tick();
         Object[] key = keys.get(i);
         if (!parents.lockKey(key) && children.lockIfPresent(child, transaction, key)) {
-          throw violation(execution.session());
+          throw violation(Session.of(execution));
         }
       }
     }

@@ -65,7 +65,7 @@ public record RowChecks(List<Check> checks) {
       if (!ignore) {
         throw e.toError();
       }
-      e.warn(execution.session());
+      e.warn(Session.of(execution));
       return false;
     }
   }

@@ -18,14 +18,15 @@ import io.polarj.engine.schema.ForeignKey.Action;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.ForeignKeyText;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
+import io.polarj.sql.context.TableActivity;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
+import io.polarj.sql.session.Session;
 import io.polarj.sql.session.binlog.ChangeCapture;
-import io.polarj.sql.session.monitor.TableActivity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -95,7 +96,7 @@ final class RowStore {
     transaction = execution.transaction();
     activity = execution.activity(table.def());
     batch = RowBatch.immediate(table, transaction);
-    logged = execution.session().binlog().capture().rows(table.def(), transaction);
+    logged = Session.of(execution).binlog().capture().rows(table.def(), transaction);
     enforced =
         foreignKeys
             && Store.of(table.def()).has(Capability.FOREIGN_KEYS)
@@ -174,7 +175,7 @@ final class RowStore {
   private void lockParents(IndexDef index, Object[] row) {
     for (ParentCheck check : parents) {
       if (check.uses(index) && !check.isOwnParent(row) && !check.lockParent(row)) {
-        throw check.violation(execution.session());
+        throw check.violation(Session.of(execution));
       }
     }
   }
@@ -234,7 +235,7 @@ final class RowStore {
   private void requireParents(Row before, Object[] after) {
     ParentCheck failed = missingParent(before, after);
     if (failed != null) {
-      throw failed.violation(execution.session());
+      throw failed.violation(Session.of(execution));
     }
   }
 
@@ -352,7 +353,7 @@ final class RowStore {
 
     private GeneratedColumns generated(TableDef child) {
       if (generated == null) {
-        generated = new GeneratedColumns(child, execution.session());
+        generated = new GeneratedColumns(child, Session.of(execution));
       }
       return generated;
     }
@@ -384,7 +385,7 @@ final class RowStore {
 
     private ConstraintViolation violation() {
       return new ConstraintViolation(
-          SqlError.ROW_IS_REFERENCED, ForeignKeyText.describe(reference, execution.session()));
+          SqlError.ROW_IS_REFERENCED, ForeignKeyText.describe(reference, Session.of(execution)));
     }
   }
 }

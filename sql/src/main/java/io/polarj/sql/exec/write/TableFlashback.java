@@ -16,7 +16,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.SpillList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;

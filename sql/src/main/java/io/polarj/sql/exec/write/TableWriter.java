@@ -12,10 +12,11 @@ import io.polarj.engine.schema.ArrayValues;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.program.Trigger;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.session.monitor.StatusCounter;
+import io.polarj.sql.session.Session;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
@@ -61,11 +62,11 @@ public final class TableWriter {
     transaction = execution.transaction();
     placement = Placement.of(target.table(), target.namedLeaves(), execution);
     table = execution.table(target.ordinal());
-    triggers = new RowTriggers(table.def(), execution.session());
+    triggers = new RowTriggers(table.def(), Session.of(execution));
     store = new RowStore(target.engine(), table, placement);
     ids =
         new GeneratedIds(
-            table.def(), table::advanceAutoIncrement, execution.session(), expectedInserts);
+            table.def(), table::advanceAutoIncrement, Session.of(execution), expectedInserts);
   }
 
   /**
@@ -327,6 +328,6 @@ public final class TableWriter {
     if (!target.ignore()) {
       throw violation.toError();
     }
-    violation.warn(execution.session());
+    violation.warn(Session.of(execution));
   }
 }

@@ -3,7 +3,7 @@ package io.polarj.sql.expr.aggregate;
 import io.polarj.sql.error.SpatialError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.session.spill.Reservation;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.geometry.srs.ReferenceSystems;
@@ -25,7 +25,7 @@ final class GeometryAggregate implements Accumulator {
   private static final long MEMORY_FACTOR = 12;
 
   private final List<Geometry> members = new ArrayList<>();
-  private @Nullable Reservation reservation;
+  private @Nullable Allocation allocation;
 
   @Override
   public void add(Object[] arguments, EvalContext context) {
@@ -33,10 +33,10 @@ final class GeometryAggregate implements Accumulator {
       return;
     }
     byte[] value = Values.toBytes(arguments[0]);
-    if (reservation == null) {
-      reservation = context.memory().newReservation();
+    if (allocation == null) {
+      allocation = context.memory().allocateBuffer();
     }
-    reservation.grow(MEMORY_FACTOR * value.length);
+    allocation.add(MEMORY_FACTOR * value.length);
     Geometry member = Geometries.decode(value, FUNCTION);
     int srid = ReferenceSystems.get(member.getSRID()).srid();
     if (!members.isEmpty() && members.getFirst().getSRID() != srid) {
@@ -74,8 +74,8 @@ final class GeometryAggregate implements Accumulator {
 
   @Override
   public void release() {
-    if (reservation != null) {
-      reservation.release();
+    if (allocation != null) {
+      allocation.close();
     }
     members.clear();
   }

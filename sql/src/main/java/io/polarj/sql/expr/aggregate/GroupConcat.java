@@ -8,9 +8,9 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.Variables;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.RowSorter;
+import io.polarj.sql.spill.RowSorter;
 import io.polarj.sql.value.charset.TextCodec;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.io.ByteArrayOutputStream;
@@ -102,7 +102,7 @@ final class GroupConcat implements Accumulator {
       return null;
     }
     long limit = limit(context);
-    Reservation reservation = context.memory().newReservation();
+    Allocation allocation = context.memory().allocateBuffer();
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     int count = 0;
     for (Iterator<Object[]> sorted = rows.sorted(); sorted.hasNext() && joined.size() <= limit; ) {
@@ -112,9 +112,9 @@ final class GroupConcat implements Accumulator {
       for (int i = 0; i < types.size(); i++) {
         joined.writeBytes(bytes(row[i], types.get(i), context));
       }
-      reservation.grow(2L * (joined.size() - before));
+      allocation.add(2L * (joined.size() - before));
     }
-    reservation.release();
+    allocation.close();
     byte[] bytes = joined.toByteArray();
     if (bytes.length > limit) {
       context.warnOrThrow(SqlError.CUT_VALUE_GROUP_CONCAT, count);

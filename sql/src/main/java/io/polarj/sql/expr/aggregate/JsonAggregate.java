@@ -4,24 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
-import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.value.json.JsonText;
 import java.util.Map;
 
 /** JSON_ARRAYAGG and JSON_OBJECTAGG. Each row supplies an array or object of one element. */
 final class JsonAggregate implements Accumulator {
   private JsonNode merged;
-  private Reservation reservation;
+  private Allocation allocation;
 
   @Override
   public void add(Object[] arguments, EvalContext context) {
     JsonNode element = JsonText.parsePrinted((String) arguments[0]);
-    if (reservation == null) {
-      reservation = context.memory().newReservation();
+    if (allocation == null) {
+      allocation = context.memory().allocateBuffer();
     }
     // The result is one value, which must fit in memory.
-    reservation.grow(merged == null ? HeapSize.of(element) : growth(element));
+    allocation.add(merged == null ? HeapSize.of(element) : growth(element));
     switch (merged) {
       case ArrayNode array -> array.addAll((ArrayNode) element);
       case ObjectNode object -> object.setAll((ObjectNode) element);
@@ -44,8 +44,8 @@ final class JsonAggregate implements Accumulator {
 
   @Override
   public void release() {
-    if (reservation != null) {
-      reservation.release();
+    if (allocation != null) {
+      allocation.close();
     }
     merged = null;
   }

@@ -6,13 +6,13 @@ import static io.polarj.sql.expr.function.FunctionRegistry.strict;
 import static io.polarj.sql.expr.function.FunctionRegistry.text;
 import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
+import io.polarj.sql.context.QueryContext;
 import io.polarj.sql.error.ReplicationError;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.binlog.GtidSet;
+import io.polarj.sql.value.gtid.GtidSet;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.concurrent.locks.LockSupport;
 
@@ -46,7 +46,7 @@ final class GtidFunctions {
 
   /** Returns 0 once this node has the transactions, or 1 at the timeout. A timeout of 0 is none. */
   private static Object await(Object[] arguments, EvalContext context) {
-    Session session = context.session();
+    QueryContext session = context.session();
     GtidSet wanted = gtids(arguments[0] == null ? "NULL" : arguments[0]);
     Object timeout = arguments.length < 2 ? 0L : arguments[1];
     double seconds = timeout == null ? -1 : Values.toDouble(timeout);
@@ -65,10 +65,10 @@ final class GtidFunctions {
     return 0L;
   }
 
-  private static GtidSet executed(Session session) {
+  private static GtidSet executed(QueryContext session) {
     return session
-        .binlog()
-        .executed()
+        .functions()
+        .executedGtids()
         .orElseThrow(() -> ReplicationError.GTID_MODE_OFF.with("use WAIT_FOR_EXECUTED_GTID_SET"));
   }
 

@@ -8,7 +8,6 @@ import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
 import io.polarj.sql.expr.function.CallCompiler;
 import io.polarj.sql.expr.function.FunctionRegistry;
-import io.polarj.sql.session.variable.ReportedVariables;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -49,7 +48,7 @@ public final class MiscellaneousFunctions {
         FunctionRegistry.always(MySqlTypes.UNSIGNED_BIGINT),
         (a, c) ->
             Values.unsigned(
-                (Values.toBits(ReportedVariables.value(c.session(), "server_id")) << 56)
+                (Values.toBits(c.session().functions().systemVariable("server_id")) << 56)
                     + SHORT_UUIDS.getAndIncrement()));
     FunctionRegistry.lenient("NAME_CONST", 2, 2, types -> types.get(1), (a, c) -> a[1]);
     CallCompiler.define(

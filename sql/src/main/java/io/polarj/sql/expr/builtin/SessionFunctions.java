@@ -9,6 +9,8 @@ import static io.polarj.sql.expr.function.Volatility.STABLE_IN_CONDITIONS;
 import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.engine.schema.ColumnType;
+import io.polarj.sql.context.QueryContext;
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
@@ -19,9 +21,6 @@ import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.AccountText;
 import io.polarj.sql.metadata.variable.Variables;
-import io.polarj.sql.session.Session;
-import io.polarj.sql.session.UserVariable;
-import io.polarj.sql.session.variable.ReportedVariables;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.UUID;
@@ -41,14 +40,14 @@ public final class SessionFunctions {
         1,
         1,
         text(255),
-        (a, c) -> c.session().variables().user((String) a[0]).value());
+        (a, c) -> c.session().functions().userVariable((String) a[0]).value());
     dynamic(
         MySqlFunction.UNCHANGED_VARIABLE,
         STABLE_IN_CONDITIONS,
         1,
         1,
         text(255),
-        (a, c) -> c.session().variables().user((String) a[0]).value());
+        (a, c) -> c.session().functions().userVariable((String) a[0]).value());
     dynamic("@:=", VOLATILE, 2, 2, a -> a.get(1), (CallCompiler) SessionFunctions::assignment);
     dynamic(
         "@@",
@@ -56,10 +55,10 @@ public final class SessionFunctions {
         1,
         1,
         text(255),
-        (a, c) -> ReportedVariables.value(c.session(), (String) a[0]));
+        (a, c) -> c.session().functions().systemVariable((String) a[0]));
     dynamic("DATABASE", STABLE, 0, 0, text(64), (a, c) -> c.session().currentSchema());
     alias("SCHEMA", "DATABASE");
-    dynamic("USER", STABLE, 0, 0, text(288), (a, c) -> c.session().security().user());
+    dynamic("USER", STABLE, 0, 0, text(288), (a, c) -> c.session().functions().user());
     dynamic(
         "CURRENT_USER",
         STABLE,
@@ -97,7 +96,8 @@ public final class SessionFunctions {
         1,
         1,
         text(1024),
-        (a, c) -> a[0] == null ? null : c.session().statement().attribute(Values.toText(a[0])));
+        (a, c) ->
+            a[0] == null ? null : c.session().functions().queryAttribute(Values.toText(a[0])));
     locks();
     dynamic(
         "ROW_COUNT",
@@ -129,8 +129,8 @@ public final class SessionFunctions {
       Object value = operands.get(1).eval(row, context);
       context
           .session()
-          .variables()
-          .user((String) operands.get(0).eval(row, context), UserVariable.of(value, type));
+          .functions()
+          .userVariable((String) operands.get(0).eval(row, context), UserVariable.of(value, type));
       return value;
     };
   }
@@ -146,10 +146,7 @@ public final class SessionFunctions {
             a[0] == null || a[1] == null
                 ? null
                 : Truth.of(
-                    c.session()
-                        .locks()
-                        .userLocks()
-                        .lock(Values.toText(a[0]), Values.toDouble(a[1]), c.session())));
+                    c.session().functions().lock(Values.toText(a[0]), Values.toDouble(a[1]))));
     dynamic(
         "RELEASE_LOCK",
         VOLATILE,
@@ -157,13 +154,7 @@ public final class SessionFunctions {
         1,
         always(MySqlTypes.BIGINT),
         (a, c) -> {
-          Boolean own =
-              a[0] == null
-                  ? null
-                  : c.session()
-                      .locks()
-                      .userLocks()
-                      .release(Values.toText(a[0]), c.session().connectionId());
+          Boolean own = a[0] == null ? null : c.session().functions().unlock(Values.toText(a[0]));
           return own == null ? null : Truth.of(own);
         });
     dynamic(
@@ -172,17 +163,14 @@ public final class SessionFunctions {
         0,
         0,
         always(MySqlTypes.BIGINT),
-        (a, c) -> (long) c.session().locks().userLocks().releaseAll(c.session().connectionId()));
+        (a, c) -> (long) c.session().functions().unlockAll());
     dynamic(
         "IS_USED_LOCK",
         STABLE_IN_CONDITIONS,
         1,
         1,
         always(MySqlTypes.BIGINT),
-        (a, c) ->
-            a[0] == null
-                ? null
-                : c.session().locks().userLocks().holder(Values.toText(a[0]), c.session()));
+        (a, c) -> a[0] == null ? null : c.session().functions().lockHolder(Values.toText(a[0])));
     dynamic(
         "IS_FREE_LOCK",
         STABLE_IN_CONDITIONS,
@@ -192,14 +180,12 @@ public final class SessionFunctions {
         (a, c) ->
             a[0] == null
                 ? null
-                : Truth.of(
-                    c.session().locks().userLocks().holder(Values.toText(a[0]), c.session())
-                        == null));
+                : Truth.of(c.session().functions().lockHolder(Values.toText(a[0])) == null));
   }
 
   /** As in MySQL, an interrupted statement without tables does not fail, and SLEEP returns 1. */
   private static Object sleep(double seconds, EvalContext context) {
-    Session session = context.session();
+    QueryContext session = context.session();
     long end = System.nanoTime() + (long) (Math.min(seconds, 1e6) * 1e9);
     for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
       try {
@@ -215,7 +201,7 @@ public final class SessionFunctions {
     return 0L;
   }
 
-  private static String currentRole(Session session) {
+  private static String currentRole(QueryContext session) {
     List<AccountName> roles = session.privileges().activeRoles();
     return roles.isEmpty() ? "NONE" : AccountText.names(roles);
   }

@@ -19,6 +19,7 @@ import static io.polarj.sql.expr.function.Volatility.VOLATILE;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.context.EvalSettings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
@@ -34,7 +35,6 @@ import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.TimeZones;
 import io.polarj.sql.metadata.variable.Variables;
-import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.value.temporal.DateFields;
 import io.polarj.sql.value.temporal.DateFormatParser;
 import io.polarj.sql.value.temporal.DateFormatter;

@@ -1,7 +1,7 @@
 package io.polarj.sql.expr.compile;
 
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.spill.StatementMemory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,8 @@ import io.polarj.engine.schema.PartialDates;
 import io.polarj.engine.schema.SetValues;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.context.EvalSettings;
+import io.polarj.sql.context.QueryContext;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.Comparison;
@@ -18,8 +20,6 @@ import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.Variables;
-import io.polarj.sql.session.EvalSettings;
-import io.polarj.sql.session.Session;
 import io.polarj.sql.value.charset.TextCodec;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.json.JsonText;
@@ -49,7 +49,7 @@ public final class StoreConversion {
   private final ColumnDef column;
   private final ColumnType type;
   private final EvalSettings session;
-  private final Supplier<Session> effects;
+  private final Supplier<QueryContext> effects;
   private final int rowNumber;
   private final boolean strict;
 
@@ -59,7 +59,7 @@ public final class StoreConversion {
   private StoreConversion(
       ColumnDef column,
       EvalSettings session,
-      Supplier<Session> effects,
+      Supplier<QueryContext> effects,
       int rowNumber,
       boolean strict) {
     this.column = column;
@@ -81,7 +81,7 @@ public final class StoreConversion {
       Object value,
       ColumnType sourceType,
       ColumnDef column,
-      Session session,
+      QueryContext session,
       int rowNumber,
       boolean ignore) {
     if (value instanceof LocalDateTime && column.type().equals(sourceType)) {
@@ -125,7 +125,7 @@ public final class StoreConversion {
    * BigDecimal, and a timestamp must be an Instant or in the session's time zone.
    */
   public static Object toColumn(
-      Object value, ColumnDef column, Session session, int rowNumber, boolean ignore) {
+      Object value, ColumnDef column, QueryContext session, int rowNumber, boolean ignore) {
     return toColumn(value, MySqlTypes.BIGINT, column, session, rowNumber, ignore);
   }
 
@@ -359,11 +359,7 @@ public final class StoreConversion {
     String text = decoded(value);
     TextCodec from = value instanceof byte[] ? codec : TextCodec.of(source);
     if (from == codec && codec.hasPlaceholder(text)) {
-      effects
-          .get()
-          .services()
-          .engine()
-          .requireFormat(FormatLevel.V0_6, "storing a character that Unicode lacks");
+      effects.get().requireFormat(FormatLevel.V0_6, "storing a character that Unicode lacks");
     }
     int invalid = codec.firstLost(text, from);
     if (invalid < 0) {
@@ -525,17 +521,11 @@ public final class StoreConversion {
   }
 
   /** Throws unless the database's format level can store this date, which the calendar lacks. */
-  public static void requireFormat(DateFields date, Session session) {
+  public static void requireFormat(DateFields date, QueryContext session) {
     if (date.isPastEndOfMonth()) {
-      session
-          .services()
-          .engine()
-          .requireFormat(FormatLevel.V0_5, "storing a day that its month lacks");
+      session.requireFormat(FormatLevel.V0_5, "storing a day that its month lacks");
     } else {
-      session
-          .services()
-          .engine()
-          .requireFormat(FormatLevel.V0_3, "storing a date with a zero month or day");
+      session.requireFormat(FormatLevel.V0_3, "storing a date with a zero month or day");
     }
   }
 

@@ -1,12 +1,12 @@
 package io.polarj.sql.expr.convert;
 
+import io.polarj.sql.context.EvalSettings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.Comparison;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.metadata.variable.SqlMode;
-import io.polarj.sql.session.EvalSettings;
 import io.polarj.sql.value.temporal.DateFields;
 import io.polarj.sql.value.temporal.OddDelimiter;
 import io.polarj.sql.value.temporal.TemporalParser;

@@ -3,11 +3,11 @@ package io.polarj.sql.expr.convert;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.context.QueryContext;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.MySqlTypes;
 
 /**
@@ -15,7 +15,7 @@ import io.polarj.sql.value.type.MySqlTypes;
  * assignment, except that MySQL reads a number as its text for ENUM, SET and JSON, and a text, a
  * date or a time as its number for BIT.
  */
-public record TypeChange(ColumnType from, ColumnDef column, Session session) {
+public record TypeChange(ColumnType from, ColumnDef column, QueryContext session) {
   /** {@code value} is not null. */
   public Object apply(Object value, int rowNumber) {
     ColumnType to = column.type();

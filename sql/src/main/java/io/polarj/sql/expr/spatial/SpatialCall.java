@@ -5,8 +5,8 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Values;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.spill.StatementMemory;
 import io.polarj.sql.value.geometry.Geometries;
 import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.geometry.analysis.Budget;
@@ -38,7 +38,7 @@ final class SpatialCall {
   private static final class RecentShapes {
     final byte[][] values = new byte[2][];
     final Shape[] shapes = new Shape[2];
-    final Reservation[] reservations = new Reservation[2];
+    final Allocation[] allocations = new Allocation[2];
     @Nullable StatementMemory memory;
   }
 
@@ -47,7 +47,7 @@ final class SpatialCall {
   private final Object site;
   private final EvalContext context;
   private final Budget budget;
-  private @Nullable Reservation reservation;
+  private @Nullable Allocation allocation;
   private long reservedBytes;
 
   SpatialCall(String function, Object[] arguments, Object site, EvalContext context) {
@@ -61,16 +61,16 @@ final class SpatialCall {
   private void reserve(long bytes) {
     reservedBytes += bytes;
     if (reservedBytes >= MIN_COUNTED_BYTES) {
-      if (reservation == null) {
-        reservation = context.memory().newReservation();
+      if (allocation == null) {
+        allocation = context.memory().allocate();
       }
-      reservation.resize(reservedBytes);
+      allocation.resize(reservedBytes);
     }
   }
 
   void release() {
-    if (reservation != null) {
-      reservation.release();
+    if (allocation != null) {
+      allocation.close();
     }
   }
 
@@ -151,11 +151,11 @@ final class SpatialCall {
     if (recent.memory != context.memory()) {
       recent.memory = context.memory();
       Arrays.fill(recent.values, null);
-      Arrays.setAll(recent.reservations, _ -> context.memory().newReservation());
+      Arrays.setAll(recent.allocations, _ -> context.memory().allocate());
     }
     if (!Arrays.equals(recent.values[index], value)) {
       long bytes = (long) ANALYZED_FACTOR * value.length;
-      recent.reservations[index].resize(bytes);
+      recent.allocations[index].resize(bytes);
       budget.steps(value.length / Double.BYTES);
       recent.shapes[index] = checked(Geometries.decode(value, function));
       recent.values[index] = value;

@@ -1,13 +1,13 @@
 package io.polarj.sql.operator.aggregate;
 
 import io.polarj.sql.expr.aggregate.Aggregation;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.ParallelScan;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.KeyTable;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.RowSorter;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.RowSorter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ final class GroupTable {
   private final Execution execution;
   private final Grouping grouping;
   private final KeyTable keys;
-  private final Reservation reservation;
+  private final Allocation allocation;
   private final List<Grouping.Group> groups = new ArrayList<>();
   private final boolean bounded;
   private final long stateBytes;
@@ -44,7 +44,7 @@ final class GroupTable {
     this.execution = execution;
     this.grouping = new Grouping(node.groupFields(), node.calls(), execution);
     this.keys = new KeyTable(execution.memory());
-    this.reservation = execution.memory().newReservation();
+    this.allocation = execution.memory().allocateBuffer();
     long bytes = 0;
     for (AggregateNode.Call call : node.calls()) {
       bytes += call.aggregation().stateBytes();
@@ -86,7 +86,7 @@ final class GroupTable {
       return false;
     }
     Grouping.Group group = grouping.begin(first, node.groupFields().length);
-    if (!reservation.tryGrow(heapBytes(group))) {
+    if (!allocation.tryGrow(heapBytes(group))) {
       grouping.discard(group);
       return false;
     }
@@ -108,7 +108,7 @@ final class GroupTable {
       };
     }
     KeyTable partialKeys = new KeyTable(worker.memory());
-    Reservation memory = worker.memory().newReservation();
+    Allocation memory = worker.memory().allocateBuffer();
     List<Grouping.Group> partialGroups = new ArrayList<>();
     for (Object[] row = rows.next(); row != null; row = rows.next()) {
       int number = partialKeys.intern(ValueOrder.key(row, node.groupFields(), node.orders()));
@@ -124,7 +124,7 @@ final class GroupTable {
   /** Partial groups cannot spill, so they are merged only if all of them fit. */
   private boolean tryMerge(KeyTable partialKeys, List<Grouping.Group> partialGroups) {
     if (deferred != null
-        || !reservation.tryGrow(partialGroups.stream().mapToLong(this::heapBytes).sum())) {
+        || !allocation.tryGrow(partialGroups.stream().mapToLong(this::heapBytes).sum())) {
       return false;
     }
     for (int i = 0; i < partialGroups.size(); i++) {
@@ -134,7 +134,7 @@ final class GroupTable {
         groups.add(grouping.adopt(later));
       } else {
         grouping.merge(groups.get(number), later);
-        reservation.shrink(heapBytes(later));
+        allocation.add(-heapBytes(later));
       }
     }
     return true;
@@ -166,7 +166,7 @@ final class GroupTable {
       if (position < groups.size()) {
         return grouping.end(groups.set(position++, null));
       }
-      reservation.release();
+      allocation.close();
       return lookahead == null ? null : nextDeferred();
     }
 
@@ -191,7 +191,7 @@ final class GroupTable {
         grouping.discard(groups.set(position++, null));
       }
       grouping.close();
-      reservation.release();
+      allocation.close();
       if (deferred != null) {
         deferred.close();
       }

@@ -5,8 +5,8 @@ import io.polarj.sql.expr.aggregate.Accumulator;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.KeyTable;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
 import java.util.List;
 
 /**

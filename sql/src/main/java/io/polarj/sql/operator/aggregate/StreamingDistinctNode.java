@@ -4,7 +4,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.KeyTable;
+import io.polarj.sql.spill.KeyTable;
 import java.util.List;
 
 /** DISTINCT that returns each row when it first occurs, so that LIMIT can stop the input. */

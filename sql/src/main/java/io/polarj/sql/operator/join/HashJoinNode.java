@@ -1,5 +1,6 @@
 package io.polarj.sql.operator.join;
 
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.ParallelScan;
@@ -8,9 +9,8 @@ import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.Stage;
 import io.polarj.sql.operator.StagedNode;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.RowMultimap;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.RowMultimap;
 import java.util.List;
 
 /**

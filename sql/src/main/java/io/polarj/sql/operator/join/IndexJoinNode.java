@@ -1,14 +1,14 @@
 package io.polarj.sql.operator.join;
 
 import io.polarj.engine.api.LockMode;
+import io.polarj.sql.context.Store;
+import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.RowWiseNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.TableAccess;
-import io.polarj.sql.session.Store;
-import io.polarj.sql.session.Store.Capability;
 import java.util.List;
 
 /** An index nested-loop join. Both sides have the join's full width. */

@@ -1,6 +1,6 @@
 package io.polarj.sql.operator.order;
 
-import io.polarj.sql.session.spill.PrefixOrder;
+import io.polarj.sql.spill.PrefixOrder;
 import java.util.List;
 
 /** An ORDER BY comparator: the sort fields, with the ordering and direction of each. */

@@ -3,8 +3,8 @@ package io.polarj.sql.operator.order;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.session.spill.KeyTable;
-import io.polarj.sql.session.spill.LongArray;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.LongArray;
 import java.util.List;
 
 /** UNION, EXCEPT and INTERSECT of inputs with the same fields. */

@@ -1,14 +1,14 @@
 package io.polarj.sql.operator.order;
 
+import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.ScanNode;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.RowSorter;
+import io.polarj.sql.spill.RowSorter;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -80,7 +80,7 @@ public record SortNode(PlanNode input, RowOrder order, Limits limits) implements
           return c != 0 ? c : Long.compare(a.number(), b.number());
         };
     PriorityQueue<Numbered> heap = new PriorityQueue<>(ascending.reversed());
-    Reservation reservation = execution.memory().newReservation();
+    Allocation allocation = execution.memory().allocateBuffer();
     boolean fits = true;
     long number = 0;
     for (Object[] row; fits && (row = source.next()) != null; ) {
@@ -89,12 +89,12 @@ public record SortNode(PlanNode input, RowOrder order, Limits limits) implements
         if (order.compare(row, heap.peek().row()) >= 0) {
           continue;
         }
-        reservation.shrink(HeapSize.of(heap.poll().row()));
+        allocation.add(-HeapSize.of(heap.poll().row()));
       }
       heap.add(new Numbered(row, number++));
-      fits = reservation.tryGrow(HeapSize.of(row));
+      fits = allocation.tryGrow(HeapSize.of(row));
     }
-    reservation.release();
+    allocation.close();
     heap.stream().sorted(ascending).forEach(numbered -> sorter.add(numbered.row()));
     return fits;
   }

@@ -7,7 +7,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.Comparison;
 import io.polarj.sql.expr.compare.ComparisonType;
-import io.polarj.sql.session.spill.HashKey;
+import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.value.json.JsonOrder;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;

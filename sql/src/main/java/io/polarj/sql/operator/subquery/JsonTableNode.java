@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.builtin.JsonExtraction;
 import io.polarj.sql.expr.convert.StoreConversion;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.session.spill.Reservation;
 import io.polarj.sql.value.json.JsonColumn;
 import io.polarj.sql.value.json.JsonTable;
 import io.polarj.sql.value.json.JsonText;
@@ -24,15 +24,15 @@ public record JsonTableNode(PlanNode input, ColumnType documentType, JsonTable d
     if (document == null) {
       return RowSource.EMPTY;
     }
-    Reservation tree = execution.memory().newReservation();
-    tree.grow(document instanceof String text ? JsonText.treeBytes(text) : 0);
+    Allocation tree = execution.memory().allocateBuffer();
+    tree.add(document instanceof String text ? JsonText.treeBytes(text) : 0);
     Expansion rows = new Expansion(execution);
     rows.expand(
         definition,
         JsonExtraction.document(document, documentType),
         new Object[definition.flattened().size()],
         0);
-    tree.release();
+    tree.close();
     return rows;
   }
 

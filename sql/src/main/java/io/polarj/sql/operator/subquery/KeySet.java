@@ -3,9 +3,9 @@ package io.polarj.sql.operator.subquery;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.KeyTable;
-import io.polarj.sql.session.spill.RowMultimap;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.RowMultimap;
 import java.util.Arrays;
 
 /**

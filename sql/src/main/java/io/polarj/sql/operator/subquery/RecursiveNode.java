@@ -7,7 +7,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.RowOrder;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.KeyTable;
+import io.polarj.sql.spill.KeyTable;
 import java.util.List;
 
 /**

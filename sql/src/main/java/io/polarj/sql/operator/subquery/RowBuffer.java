@@ -3,7 +3,7 @@ package io.polarj.sql.operator.subquery;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.session.spill.SpillList;
+import io.polarj.sql.spill.SpillList;
 
 /**
  * Rows that an operator appends and then reads by position: a window partition, an iteration of a

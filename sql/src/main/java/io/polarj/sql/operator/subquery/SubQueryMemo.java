@@ -1,9 +1,9 @@
 package io.polarj.sql.operator.subquery;
 
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
-import io.polarj.sql.session.spill.HashKey;
-import io.polarj.sql.session.spill.Reservation;
-import io.polarj.sql.session.spill.StatementMemory;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.StatementMemory;
 import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
@@ -24,12 +24,12 @@ final class SubQueryMemo {
   private record Entry(Object result, long reservedBytes) {}
 
   private final StatementMemory memory;
-  private final Reservation reservation;
+  private final Allocation allocation;
   private final LinkedHashMap<HashKey, Entry> entries = new LinkedHashMap<>(4, 0.75f, true);
 
   SubQueryMemo(StatementMemory memory) {
     this.memory = memory;
-    this.reservation = memory.newReservation();
+    this.allocation = memory.allocateBuffer();
   }
 
   /** The result stays valid until the next call. It may be null. */
@@ -52,10 +52,10 @@ final class SubQueryMemo {
             + (holdsRows ? Math.max(0, memory.usedBytes() - bytesBefore) : HeapSize.of(result));
     // A result with open files is kept alone, like one that does not fit.
     boolean spilled = holdsRows && memory.spills() != spillsBefore;
-    boolean reserved = !spilled && reservation.tryGrow(bytes);
+    boolean reserved = !spilled && allocation.tryGrow(bytes);
     while (!reserved && !entries.isEmpty()) {
       evictOldest();
-      reserved = !spilled && reservation.tryGrow(bytes);
+      reserved = !spilled && allocation.tryGrow(bytes);
     }
     entries.put(key, new Entry(result, reserved ? bytes : 0));
     return result;
@@ -69,7 +69,7 @@ final class SubQueryMemo {
 
   private void evictOldest() {
     Entry oldest = entries.pollFirstEntry().getValue();
-    reservation.shrink(oldest.reservedBytes());
+    allocation.add(-oldest.reservedBytes());
     if (oldest.result() instanceof Result rows) {
       rows.close();
     }

@@ -7,7 +7,7 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.session.spill.HashKey;
+import io.polarj.sql.spill.HashKey;
 import java.util.List;
 import java.util.function.Function;
 

@@ -90,7 +90,7 @@ public final class PlanContext {
 
   /** Throws after KILL or the statement's deadline. */
   public void step() {
-    peek.session().statement().step();
+    peek.session().planning().step();
   }
 
   /** The tables that executions open, in the order of their ordinals. */

@@ -6,7 +6,7 @@ import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.plan.estimate.Compilation;
-import io.polarj.sql.session.spill.HashKey;
+import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.Objects;

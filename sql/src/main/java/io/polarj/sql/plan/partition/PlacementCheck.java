@@ -8,8 +8,8 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.sql.bind.validate.BindInputs;
+import io.polarj.sql.context.QueryContext;
 import io.polarj.sql.expr.EvalContext;
-import io.polarj.sql.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,7 @@ public final class PlacementCheck {
   private PlacementCheck() {}
 
   /** Returns one finding for each leaf with such rows; none if the table is not partitioned. */
-  public static List<String> run(Table table, Transaction transaction, Session session) {
+  public static List<String> run(Table table, Transaction transaction, QueryContext session) {
     Partitioner partitioner = Partitioner.of(table.def(), BindInputs.of(session));
     List<String> findings = new ArrayList<>();
     Partitioning partitioning = Partitioning.of(table.def());

@@ -5,11 +5,11 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.util.ReferenceCountUtil;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
-import io.polarj.sql.session.monitor.StatusCounter;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 

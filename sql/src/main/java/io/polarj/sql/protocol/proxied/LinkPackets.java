@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol.proxied;
 
 import io.netty.buffer.ByteBuf;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.ProxiedTls;
@@ -11,7 +12,6 @@ import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.SessionStatistics;
-import io.polarj.sql.session.monitor.StatusCounter;
 import java.util.function.LongSupplier;
 
 /**

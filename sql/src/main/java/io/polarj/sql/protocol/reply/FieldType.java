@@ -3,9 +3,9 @@ package io.polarj.sql.protocol.reply;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.ReportedType;
 import io.polarj.sql.value.type.ReportedType.Code;
+import io.polarj.sql.value.type.ResultColumn;
 
 /** The column type codes of the protocol and the binary log. */
 public final class FieldType {

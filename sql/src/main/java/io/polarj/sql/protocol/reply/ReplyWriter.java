@@ -6,8 +6,8 @@ import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTracker;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.ReportedType;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /** OK, EOF, ERR and column definition packets. Owned by the connection's thread. */

@@ -6,9 +6,9 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.charset.TextCodec;
 import io.polarj.sql.value.type.ReportedType;
+import io.polarj.sql.value.type.ResultColumn;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.polarj.sql.protocol.reply;
 
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.TransactionActivity;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /**

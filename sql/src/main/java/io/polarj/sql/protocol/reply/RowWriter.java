@@ -1,7 +1,7 @@
 package io.polarj.sql.protocol.reply;
 
 import io.polarj.sql.protocol.packet.PacketWriter;
-import io.polarj.sql.session.result.ResultColumn;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /** Writes rows in one of the protocol's two forms. */

@@ -4,9 +4,9 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.protocol.packet.PacketWriter;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.value.type.ReportedType;
 import io.polarj.sql.value.type.ReportedType.Code;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /** Rows of COM_QUERY: every value as text. */

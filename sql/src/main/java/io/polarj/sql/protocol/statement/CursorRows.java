@@ -6,9 +6,9 @@ import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.protocol.reply.BinaryRowWriter;
 import io.polarj.sql.protocol.reply.ResultEncoding;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.result.ResultSink;
-import io.polarj.sql.session.spill.RowQueue;
+import io.polarj.sql.spill.RowQueue;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.List;
 

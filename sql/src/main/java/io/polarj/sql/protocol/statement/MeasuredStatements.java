@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol.statement;
 
 import io.polarj.sql.audit.Secrets;
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.lex.LexerOptions;
@@ -16,7 +17,6 @@ import io.polarj.sql.session.monitor.SessionStatistics;
 import io.polarj.sql.session.monitor.SlowQueryLog;
 import io.polarj.sql.session.monitor.StatementDigest;
 import io.polarj.sql.session.monitor.StatementOutcome;
-import io.polarj.sql.session.monitor.StatusCounter;
 import io.polarj.sql.session.result.ResultSink;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.statement;
 
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.dispatch.DeferredPlan;
 import io.polarj.sql.dispatch.StatementExecutor;
 import io.polarj.sql.error.SqlError;
@@ -17,9 +18,8 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.monitor.PreparedSource;
-import io.polarj.sql.session.monitor.StatusCounter;
-import io.polarj.sql.session.result.ResultColumn;
 import io.polarj.sql.session.transfer.SessionState;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.polarj.sql.session.binlog;
 
 import io.polarj.engine.api.BinlogFile;
 import io.polarj.sql.error.ReplicationError;
+import io.polarj.sql.value.gtid.GtidSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

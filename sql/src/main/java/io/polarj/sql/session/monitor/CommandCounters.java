@@ -1,5 +1,6 @@
 package io.polarj.sql.session.monitor;
 
+import io.polarj.sql.context.StatusCounter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

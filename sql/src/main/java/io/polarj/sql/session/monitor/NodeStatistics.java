@@ -1,5 +1,6 @@
 package io.polarj.sql.session.monitor;
 
+import io.polarj.sql.context.StatusCounter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

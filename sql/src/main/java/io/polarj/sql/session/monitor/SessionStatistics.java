@@ -1,5 +1,7 @@
 package io.polarj.sql.session.monitor;
 
+import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.context.StatusCounts;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
  * A session's counters, and the cost of the statement that its client sent last. Used by the
  * connection's thread, except for {@link #counters}, {@link #running} and {@link #internal}.
  */
-public final class SessionStatistics {
+public final class SessionStatistics implements StatusCounts {
   /** What one statement took, including the statements that it ran. */
   public record Cost(long nanos, long lockNanos, long rowsSent, long rowsExamined) {}
 
@@ -31,10 +33,12 @@ public final class SessionStatistics {
   private long tableScansBefore;
   private long slowBefore;
 
+  @Override
   public void increment(StatusCounter counter) {
     counters.add(counter, 1);
   }
 
+  @Override
   public void add(StatusCounter counter, long amount) {
     counters.add(counter, amount);
   }

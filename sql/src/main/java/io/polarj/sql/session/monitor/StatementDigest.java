@@ -1,5 +1,6 @@
 package io.polarj.sql.session.monitor;
 
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;

@@ -1,6 +1,7 @@
 package io.polarj.sql.session.result;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.polarj.sql.session.result;
 
+import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

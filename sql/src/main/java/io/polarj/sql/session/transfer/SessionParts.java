@@ -4,6 +4,9 @@ import io.polarj.engine.dictionary.TemporaryTableCodec;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.temporary.TemporaryTables;
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.context.UserVariable;
+import io.polarj.sql.context.Warnings;
+import io.polarj.sql.error.ConditionItem;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -17,10 +20,10 @@ import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.session.UserLocks;
-import io.polarj.sql.session.UserVariable;
 import io.polarj.sql.session.transfer.SessionState.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -136,7 +139,7 @@ public final class SessionParts {
           .number(session.counters().rowCount())
           .number(session.counters().foundRows());
       out.position(session.consistency().position()).position(session.placement().observed());
-      session.warnings().write(out);
+      write(session.warnings(), out);
       return out.toBytes();
     }
 
@@ -148,7 +151,31 @@ public final class SessionParts {
       session.counters().foundRows(in.number());
       session.consistency().position(in.position());
       session.placement().observed(in.position());
-      session.warnings().restore(in);
+      read(session.warnings(), in);
+    }
+
+    private static void write(Warnings warnings, StateWriter out) {
+      List<Warnings.Entry> entries = warnings.entries();
+      out.integer(warnings.count()).integer(warnings.errors()).integer(entries.size());
+      for (Warnings.Entry entry : entries) {
+        out.text(entry.level()).integer(entry.code()).text(entry.message()).text(entry.sqlState());
+        out.integer(entry.items().size());
+        entry.items().forEach((item, value) -> out.constant(item).text(value));
+      }
+    }
+
+    private static void read(Warnings warnings, StateReader in) {
+      int count = in.integer();
+      int errors = in.integer();
+      List<Warnings.Entry> entries = new ArrayList<>();
+      for (int left = in.integer(); left > 0; left--) {
+        Map<ConditionItem, String> items = new LinkedHashMap<>();
+        entries.add(new Warnings.Entry(in.text(), in.integer(), in.text(), in.text(), items));
+        for (int itemsLeft = in.integer(); itemsLeft > 0; itemsLeft--) {
+          items.put(in.constant(ConditionItem.class), in.text());
+        }
+      }
+      warnings.restore(count, errors, entries);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.polarj.sql.session.variable;
 
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.Deprecation;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
@@ -14,7 +15,6 @@ import io.polarj.sql.metadata.variable.TrackingVariables;
 import io.polarj.sql.metadata.variable.VariableCatalog;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Warnings;
 import io.polarj.sql.value.temporal.PointInTime;
 import java.time.ZoneId;
 import java.util.Objects;

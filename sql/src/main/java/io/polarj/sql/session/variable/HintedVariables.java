@@ -1,12 +1,12 @@
 package io.polarj.sql.session.variable;
 
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.StatementHints;
 import io.polarj.sql.session.Session;
-import io.polarj.sql.session.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;

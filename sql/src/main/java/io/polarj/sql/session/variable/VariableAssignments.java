@@ -2,6 +2,7 @@ package io.polarj.sql.session.variable;
 
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.BinlogVariables;
@@ -12,7 +13,6 @@ import io.polarj.sql.metadata.variable.VariableScope;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionVariables;
-import io.polarj.sql.session.UserVariable;
 import java.util.ArrayList;
 import java.util.List;
 

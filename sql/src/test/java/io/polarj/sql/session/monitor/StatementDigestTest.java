@@ -2,6 +2,7 @@ package io.polarj.sql.session.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.lex.LexerOptions;
 import java.nio.file.Path;
 import java.time.Instant;
