@@ -66,6 +66,10 @@ record InjectedBugCase(String name, String where, LongFunction<Run> attempt, lon
     rows.add(of(InjectedBug.SNAPSHOT_AFTER_NEWER_WRITE, NamedScenario.SNAPSHOTS, 1));
     rows.add(of(InjectedBug.CLONE_BEFORE_DURABLE, NamedScenario.SNAPSHOTS, 15));
     rows.add(of(InjectedBug.TRUST_LOCAL_COPY, NamedScenario.SHORT_CIRCUIT, 1));
+    rows.add(of(InjectedBug.KEEP_READ_INDEX, NamedScenario.FOLLOWER_READS, 1));
+    rows.add(of(InjectedBug.READ_BEYOND_APPLIED_PREFIX, NamedScenario.FOLLOWER_READS, 5));
+    rows.add(of(InjectedBug.IGNORE_WRITE_ORDER, NamedScenario.ORDERED_WRITES, 2));
+    rows.add(of(InjectedBug.LEAD_ON_SLOW_DISK, NamedScenario.MOVING_WRITER, 1));
     return rows;
   }
 

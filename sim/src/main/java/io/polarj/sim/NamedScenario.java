@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** The seeded scenarios and their shares of a campaign, in thousandths. */
 enum NamedScenario {
-  RAFT("raft", 209, Options.DEFAULT),
+  RAFT("raft", 164, Options.DEFAULT),
   ELECTIONS("elections", 50, Options.DEFAULT.targetingElections()),
   MEMBERS("members", 220, Options.DEFAULT.reconfiguring()),
   REPLACED_DISK("replaced-disk", 220, Options.DEFAULT.replacingDisks()),
@@ -56,6 +56,21 @@ enum NamedScenario {
           .with(Trait.SHORT_CIRCUIT)
           .with(Trait.SNAPSHOTS)
           .with(Trait.DISCARDS)),
+  /** Page patches, read from followers that lag, restart and receive full copies. */
+  FOLLOWER_READS(
+      "follower-reads",
+      20,
+      ClusterOptions.DEFAULT
+          .writingPages()
+          .with(Trait.FOLLOWER_READS)
+          .with(Trait.TIGHT_LOG)
+          .with(Trait.DISCARDS)),
+  ORDERED_WRITES(
+      "ordered-writes", 20, ClusterOptions.DEFAULT.singleWriter().with(Trait.ORDERED_WRITES)),
+  MOVING_WRITER(
+      "moving-writer",
+      5,
+      ClusterOptions.DEFAULT.singleWriter().with(Trait.MOVING_WRITER).with(Trait.FOLLOWER_READS)),
   IDLE("idle", 30, ClusterOptions.DEFAULT.idle()),
   IDLE_LOST_NODE("idle-lost-node", 10, ClusterOptions.DEFAULT.idle().with(Trait.LOST_NODE)),
   /** One impaired ChunkServer under sustained writes; its one fault cannot be left out. */

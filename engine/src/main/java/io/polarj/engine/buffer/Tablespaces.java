@@ -98,9 +98,11 @@ public final class Tablespaces implements AutoCloseable {
       Set<OpenMode> modes =
           create
               ? Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE, OpenMode.EXCLUSIVE)
-              : readOnly ? Set.of(OpenMode.READ) : Set.of(OpenMode.READ, OpenMode.WRITE);
+              : readOnly
+                  ? Set.of(OpenMode.READ, OpenMode.AS_OF_REFRESH)
+                  : Set.of(OpenMode.READ, OpenMode.WRITE);
       if (readOnly) {
-        fileSystem.refresh();
+        fileSystem.refresh(); // From here on, reads see all pages up to the starting checkpoint.
       }
       // Full disks must refuse the growth of undo and not its flush: only a checkpoint lets it
       // shrink.

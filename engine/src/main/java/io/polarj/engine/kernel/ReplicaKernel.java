@@ -212,9 +212,13 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     return appliedLsn;
   }
 
-  /** Drops pending redo up to an LSN that the primary's checkpoint has reached. */
+  /**
+   * Drops pending redo up to an LSN that the primary's checkpoint has reached. The refresh must
+   * come first: until then, a page may be read from a copy that lacks these changes (S10), or from
+   * the blocks that its file had before it was truncated and grew again.
+   */
   public void release(long checkpointLsn) {
-    refresh(); // A file that was truncated and has grown again has these changes in other blocks.
+    refresh();
     long lsn = Math.min(checkpointLsn, appliedLsn);
     versions.raiseFloor(lsn);
     applied.dropBelow(lsn);

@@ -33,10 +33,7 @@ public final class DeviceIo {
   }
 
   public void readAsync(long offset, MemorySegment target, IoCallback done) {
-    // Devices recognize an IoWait by its type, and it converts the error itself.
-    IoCallback converting =
-        done instanceof IoWait ? done : error -> done.completed(asDeviceError(error));
-    transfer(false, offset, target, SectorSet.NONE, converting);
+    start(IoKind.READ, offset, target, SectorSet.NONE, done);
   }
 
   /** A deleted snapshot must not look like a deleted file, which a copy would skip. */
@@ -51,24 +48,31 @@ public final class DeviceIo {
   }
 
   public void writeAsync(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
-    transfer(true, offset, source, unchanged, done);
+    start(IoKind.WRITE, offset, source, unchanged, done);
   }
 
-  private void transfer(
-      boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
+  /** Only {@link IoKind#WRITE} uses {@code unchanged}. */
+  public void start(
+      IoKind kind, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     long bytes = memory.byteSize();
-    int pieces = (int) Math.ceilDiv(bytes, (long) PIECE_BYTES);
-    IoCallback each = pieces <= 1 ? done : new JoinedIo(pieces, done);
     if (bytes == 0) {
       done.completed(null);
       return;
     }
+    // Devices recognize an IoWait by its type, and it converts the error itself.
+    IoCallback converting =
+        kind.isWrite() || done instanceof IoWait
+            ? done
+            : error -> done.completed(asDeviceError(error));
+    int pieces = (int) Math.ceilDiv(bytes, (long) PIECE_BYTES);
+    IoCallback each = pieces == 1 ? converting : new JoinedIo(pieces, converting);
     for (long at = 0; at < bytes; at += PIECE_BYTES) {
       MemorySegment piece = memory.asSlice(at, Math.min(PIECE_BYTES, bytes - at));
-      if (write) {
-        device.write(offset + at, piece, unchanged.slice(at, piece.byteSize()), each);
-      } else {
-        device.read(offset + at, piece, each);
+      switch (kind) {
+        case READ -> device.read(offset + at, piece, each);
+        case READ_AS_OF_REFRESH -> device.readAsOfRefresh(offset + at, piece, each);
+        case WRITE -> device.write(offset + at, piece, unchanged.slice(at, piece.byteSize()), each);
+        case WRITE_IN_ORDER -> device.writeInOrder(offset + at, piece, each);
       }
     }
   }

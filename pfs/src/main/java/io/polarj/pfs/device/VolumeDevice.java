@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
  * unchanged until the callback. A completed write is durable (S1) and visible to every later read
  * (S2). A write of at most {@link #ATOMIC_BYTES} is atomic across crashes if it does not cross a
  * multiple of its own size rounded up to a power of two (S3). Overlapping writes must not be in
- * flight together (S7).
+ * flight together (S7), except through {@link #writeInOrder}.
  *
  * <p>Thread-safe. Callbacks run on a thread of the device and must not block.
  */
@@ -50,11 +50,37 @@ public interface VolumeDevice extends AutoCloseable {
 
   void read(long offset, MemorySegment target, IoCallback done);
 
+  /**
+   * A read that need only see the writes completed before the last {@link #refresh} (S10). The
+   * device may therefore serve it from a nearby copy.
+   */
+  default void readAsOfRefresh(long offset, MemorySegment target, IoCallback done) {
+    read(offset, target, done);
+  }
+
+  /** Makes all writes completed so far visible to {@link #readAsOfRefresh}. Does not block. */
+  default void refresh() {}
+
   void write(long offset, MemorySegment source, IoCallback done);
 
   /** A write in which the device may skip the sectors that it already has with the same bytes. */
   default void write(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
     write(offset, source, done);
+  }
+
+  /** Whether {@link #writeInOrder} is available. Once true, it stays true. */
+  default boolean ordersWrites() {
+    return false;
+  }
+
+  /**
+   * A write that may overlap earlier ones of this kind that are still in flight. It completes after
+   * them, fails if one of them does, and is then never overwritten by them (S11). Until then, each
+   * sector may have the content of any of these writes. The source may change once the call
+   * returns.
+   */
+  default void writeInOrder(long offset, MemorySegment source, IoCallback done) {
+    throw new UnsupportedOperationException("this device does not order overlapping writes");
   }
 
   /** Allows the formats of a level that every ChunkServer reads, and will read from now on. */

@@ -9,5 +9,10 @@ public enum OpenMode {
   /** With {@link #CREATE}, fails with EEXIST if the file exists. */
   EXCLUSIVE,
   /** Truncates an existing file to zero length, even without {@link #WRITE}, as Linux does. */
-  TRUNCATE
+  TRUNCATE,
+  /**
+   * On a read-only mount, blocking reads may miss what was written after the last {@link
+   * FileSystem#refresh}. In return, a database's replica can read the copy on its own host.
+   */
+  AS_OF_REFRESH
 }

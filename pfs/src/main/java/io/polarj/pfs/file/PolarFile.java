@@ -49,6 +49,21 @@ public interface PolarFile extends AutoCloseable {
     writeAsync(offset, source, done);
   }
 
+  /** Whether {@link #writeInOrder} is available. */
+  default boolean ordersWrites() {
+    return false;
+  }
+
+  /**
+   * Like {@link #writeAsync}, but it may overlap earlier writes of this kind that are still in
+   * flight. It completes after them, fails if one of them does, and is then never overwritten by
+   * them. The source may change once the call returns. The file must not be resized or written in
+   * other ways meanwhile.
+   */
+  default void writeInOrder(long offset, MemorySegment source, IoCallback done) {
+    done.completed(new PfsException(Errno.ENOTSUP, path() + ": ordered writes"));
+  }
+
   /**
    * Reads {@code target.byteSize()} bytes inside the current size without blocking; otherwise like
    * {@link #writeAsync}.

@@ -36,4 +36,11 @@ public interface FencedDevice extends VolumeDevice {
    * an older epoch fail with ESTALE. The future completes when the epoch is in effect.
    */
   CompletableFuture<Void> raiseEpoch(long epoch);
+
+  /**
+   * Names this process's host, in a cluster of several. From format level 0.6, the device then
+   * saves round trips: it reads the copies on that host, and orders writes. The host's daemon does
+   * neither.
+   */
+  default void runsOn(String host) {}
 }

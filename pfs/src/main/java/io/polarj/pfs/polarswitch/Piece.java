@@ -63,6 +63,12 @@ final class Piece {
   /** The encoded patch that is sent instead of the memory, or null. */
   byte[] patch;
 
+  /** Whether the read is waiting for a follower. */
+  boolean atFollower;
+
+  /** The position of a completed write in its chunk's log, or 0 if it is unknown. */
+  long logIndex;
+
   private byte[] payload;
 
   Piece(VolumeIo io, ChunkId chunk, long offset, MemorySegment memory) {
@@ -89,6 +95,12 @@ final class Piece {
     if (nanos - deadlineNanos < 0) {
       deadlineNanos = nanos;
     }
+  }
+
+  boolean overlaps(Piece other) {
+    return chunk.equals(other.chunk)
+        && offset < other.offset + other.length
+        && other.offset < offset + length;
   }
 
   boolean discards() {

@@ -1,5 +1,6 @@
 package io.polarj.pfs.polarswitch;
 
+import io.polarj.pfs.device.IoKind;
 import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.device.ReplyPolling;
 import io.polarj.pfs.file.Errno;
@@ -29,13 +30,15 @@ public final class PolarSwitch implements FencedDevice {
   private final ReplyPolling polling = new ReplyPolling();
   private final EventLoop loop;
   private final SwitchCore core;
+  private final OrderedWrites orderedWrites;
   private final RouteTable routes;
   private final SwitchSettings settings;
   private final VolumeInfo volume;
   private final int snapshot;
   private volatile boolean readOnly;
   private volatile boolean waitIndefinitely;
-  private volatile boolean sendsPatches;
+  private volatile FormatLevel level = FormatLevel.V0_2;
+  private volatile String host;
   private final RouteSource source;
   private volatile long size;
   private volatile Runnable unwatch = () -> {};
@@ -59,6 +62,8 @@ public final class PolarSwitch implements FencedDevice {
     this.size = volume.sizeBytes();
     this.routes = new RouteTable(loop, source, volume.id(), this::updateSize);
     this.core = new SwitchCore(loop, network, routes, settings, clientId, epoch, snapshot);
+    this.orderedWrites =
+        new OrderedWrites(core::submit, volume, () -> loop.clock().nanoTime() + timeoutNanos());
   }
 
   /**
@@ -150,12 +155,28 @@ public final class PolarSwitch implements FencedDevice {
 
   /** Reads with an explicit timeout, after which the read fails with EIO. */
   public void read(long offset, MemorySegment target, long timeoutNanos, IoCallback done) {
+    read(IoKind.READ, offset, target, timeoutNanos, done);
+  }
+
+  @Override
+  public void readAsOfRefresh(long offset, MemorySegment target, IoCallback done) {
+    IoKind kind = savesRoundTrips() && snapshot == 0 ? IoKind.READ_AS_OF_REFRESH : IoKind.READ;
+    read(kind, offset, target, timeoutNanos(), done);
+  }
+
+  @Override
+  public void refresh() {
+    core.expireReadIndexes();
+  }
+
+  private void read(
+      IoKind kind, long offset, MemorySegment target, long timeoutNanos, IoCallback done) {
     if (target.byteSize() <= MAX_POLLED_BYTES
         && done instanceof IoWait wait
         && wait.mayBlockInKernel()) {
       wait.pollWith(polling);
     }
-    start(false, 0, offset, target, SectorSet.NONE, timeoutNanos, done);
+    start(kind, 0, offset, target, SectorSet.NONE, timeoutNanos, done);
   }
 
   @Override
@@ -165,17 +186,41 @@ public final class PolarSwitch implements FencedDevice {
 
   @Override
   public void write(long offset, MemorySegment source, SectorSet unchanged, IoCallback done) {
-    start(true, 0, offset, source, unchanged, timeoutNanos(), done);
+    start(IoKind.WRITE, 0, offset, source, unchanged, timeoutNanos(), done);
   }
 
   @Override
-  public void allowFormats(FormatLevel level) {
-    sendsPatches = level.atLeast(FormatLevel.V0_4);
+  public void allowFormats(FormatLevel allowed) {
+    level = allowed;
+  }
+
+  @Override
+  public void runsOn(String ownHost) {
+    host = ownHost;
+  }
+
+  private boolean savesRoundTrips() {
+    return host != null && level.atLeast(FormatLevel.V0_6);
+  }
+
+  @Override
+  public boolean ordersWrites() {
+    return savesRoundTrips();
+  }
+
+  @Override
+  public void writeInOrder(long offset, MemorySegment source, IoCallback done) {
+    RequestChecks.requireAligned(offset, source.byteSize());
+    if (admitted(true, offset, source.byteSize(), done)) {
+      orderedWrites.add(offset, source, done);
+      onLoop(done, orderedWrites::advance);
+    }
   }
 
   /** Either all writes on a device use tickets or none does. */
   public void write(long offset, MemorySegment source, WriteTicket ticket, IoCallback done) {
-    start(true, ticket.number(), offset, source, SectorSet.NONE, ticket.timeoutNanos(), done);
+    start(
+        IoKind.WRITE, ticket.number(), offset, source, SectorSet.NONE, ticket.timeoutNanos(), done);
   }
 
   /** Fetches the volume size from PolarCtrl. */
@@ -298,7 +343,7 @@ public final class PolarSwitch implements FencedDevice {
   }
 
   private void start(
-      boolean write,
+      IoKind kind,
       long number,
       long offset,
       MemorySegment memory,
@@ -313,10 +358,10 @@ public final class PolarSwitch implements FencedDevice {
     onLoop(
         done,
         () -> {
-          if (admitted(write, offset, memory.byteSize(), done)) {
+          if (admitted(kind.isWrite(), offset, memory.byteSize(), done)) {
             VolumeIo io =
                 new VolumeIo(
-                    write,
+                    kind.isWrite(),
                     number,
                     offset,
                     memory,
@@ -324,8 +369,11 @@ public final class PolarSwitch implements FencedDevice {
                     volume.chunkBytes(),
                     deadline,
                     done);
-            if (write && sendsPatches) {
+            if (kind.isWrite() && level.atLeast(FormatLevel.V0_4)) {
               io.encodePatches(unchanged);
+            }
+            if (kind == IoKind.READ_AS_OF_REFRESH) {
+              io.preferredHost = host;
             }
             core.submit(io);
           }

@@ -54,6 +54,20 @@ final class Route {
         : next;
   }
 
+  /** Returns a member on that host, or null if there is none or the presumed leader is there. */
+  GroupMember followerOn(String host) {
+    GroupMember follower = null;
+    for (GroupMember member : members) {
+      if (member.address().host().equals(host)) {
+        if (member.node() == leader) {
+          return null;
+        }
+        follower = member;
+      }
+    }
+    return follower;
+  }
+
   boolean hasLeader() {
     return leader != 0;
   }

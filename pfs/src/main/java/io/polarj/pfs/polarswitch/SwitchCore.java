@@ -10,6 +10,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.DiscardRequest;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.ReadIndexReply;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.RestoreCount;
@@ -70,6 +71,7 @@ final class SwitchCore {
   private final TreeMap<ChunkId, WriteLane> lanes = new TreeMap<>();
   private final Long2ObjectHashMap<Piece> reads = new Long2ObjectHashMap<>();
   private final TreeMap<Address, Link> links = new TreeMap<>();
+  private final ReadIndexes readIndexes;
   private long nextReadId = 1;
   private long writeBytesInFlight;
 
@@ -100,6 +102,7 @@ final class SwitchCore {
     this.clientId = clientId;
     this.epoch = epoch;
     this.view = view;
+    this.readIndexes = new ReadIndexes(loop.clock(), this::link);
     this.nextWarnNanos = loop.clock().nanoTime();
   }
 
@@ -171,8 +174,16 @@ final class SwitchCore {
    */
   void observeSnapshot(int number) {
     if (number > snapshot) {
+      if (RestoreCount.before(number) > RestoreCount.before(snapshot)) {
+        readIndexes.expire();
+      }
       snapshot = number;
     }
+  }
+
+  /** Thread-safe. */
+  void expireReadIndexes() {
+    readIndexes.expire();
   }
 
   /**
@@ -229,6 +240,36 @@ final class SwitchCore {
     }
     piece.flightIndex = inFlight.size();
     inFlight.add(piece);
+    if (!sendToFollower(piece)) {
+      send(piece);
+    }
+  }
+
+  private boolean sendToFollower(Piece piece) {
+    String host = piece.io.preferredHost;
+    Route route = host == null ? null : routes.find(piece.chunk.index());
+    piece.atFollower = route != null && readIndexes.trySend(piece, route, host);
+    piece.dueNanos = loop.clock().nanoTime() + settings.attemptTimeoutNanos(0);
+    return piece.atFollower;
+  }
+
+  private void followerAnswered(Piece piece, ReadReply reply) {
+    if (reply.status() == Status.OK
+        && reply.payload().length == piece.length()
+        && !RestoreCount.isBehind(reply.snapshot(), snapshot)) {
+      piece.fill(reply.payload());
+      finish(piece);
+    } else {
+      leaveFollower(piece);
+    }
+  }
+
+  /** The read gets a new ID, so that a late reply of the follower is not taken for the leader's. */
+  private void leaveFollower(Piece piece) {
+    piece.atFollower = false;
+    reads.remove(piece.id);
+    piece.id = nextReadId++;
+    reads.put(piece.id, piece);
     send(piece);
   }
 
@@ -305,6 +346,7 @@ final class SwitchCore {
             lane == null || reply.clientId() != clientId ? null : lane.find(reply.sequence());
         if (piece != null && piece.flightIndex >= 0) {
           piece.unanswered--;
+          piece.logIndex = reply.index();
           answered(piece, reply.status(), reply.leaderHint(), reply.message());
         }
       }
@@ -315,12 +357,19 @@ final class SwitchCore {
           readAnswered(piece, reply);
         }
       }
+      case ReadIndexReply reply -> {
+        if (!closed) {
+          readIndexes.onReply(reply);
+        }
+      }
       default -> LOG.warn("Ignoring an unexpected message from {}: {}", from.remote(), message);
     }
   }
 
   private void readAnswered(Piece piece, ReadReply reply) {
-    if (reply.status() != Status.OK) {
+    if (piece.atFollower) {
+      followerAnswered(piece, reply);
+    } else if (reply.status() != Status.OK) {
       answered(piece, reply.status(), reply.leaderHint(), reply.message());
     } else if (view == 0 && RestoreCount.isBehind(reply.snapshot(), snapshot)) {
       piece.toBeRestored = true;
@@ -443,6 +492,11 @@ final class SwitchCore {
     }
     if (now - piece.deadlineNanos >= 0) {
       timeOut(piece);
+    } else if (piece.atFollower) {
+      if (now - piece.dueNanos >= 0) {
+        readIndexes.followerSilent();
+        leaveFollower(piece);
+      }
     } else if (now - piece.dueNanos >= 0) {
       if (piece.awaiting) {
         routes.silent(piece.chunk.index(), piece.node);

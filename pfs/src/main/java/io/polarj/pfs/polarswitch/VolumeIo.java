@@ -23,6 +23,10 @@ final class VolumeIo {
   final long offset;
   final long deadlineNanos;
   final List<Piece> pieces = new ArrayList<>(1);
+
+  /** The host whose followers may serve this read, or null if only leaders may. */
+  String preferredHost;
+
   private final IoCallback done;
   private final boolean discard;
   private int open;
@@ -98,6 +102,21 @@ final class VolumeIo {
               piece.memory.asByteBuffer(), unchanged.slice(at, piece.length()).toBitSet());
       at += piece.length();
     }
+  }
+
+  /**
+   * Whether this write is known to come later in the log wherever they overlap. Both have
+   * succeeded.
+   */
+  boolean follows(VolumeIo other) {
+    for (Piece mine : pieces) {
+      for (Piece theirs : other.pieces) {
+        if (mine.overlaps(theirs) && (theirs.logIndex == 0 || mine.logIndex <= theirs.logIndex)) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   boolean ended() {

@@ -120,6 +120,18 @@ public final class ShortCircuitDevice implements VolumeDevice {
   }
 
   @Override
+  public boolean ordersWrites() {
+    return storage.ordersWrites();
+  }
+
+  /** Logs are not read back, so their hashes are not worth computing. */
+  @Override
+  public void writeInOrder(long offset, MemorySegment source, IoCallback done) {
+    Transfer write = known.begin(true, offset, source.byteSize());
+    storage.writeInOrder(offset, source, recording(write, () -> new long[0], done));
+  }
+
+  @Override
   public void discard(long offset, long bytes, IoCallback done) {
     Transfer discard = known.begin(true, offset, bytes);
     storage.discard(offset, bytes, recording(discard, () -> new long[0], done));

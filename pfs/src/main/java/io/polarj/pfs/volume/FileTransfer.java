@@ -1,6 +1,7 @@
 package io.polarj.pfs.volume;
 
 import io.polarj.pfs.device.DeviceIo;
+import io.polarj.pfs.device.IoKind;
 import io.polarj.pfs.device.IoWait;
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.file.SectorSet;
@@ -30,8 +31,10 @@ final class FileTransfer {
   private final VolumeLayout layout;
   private final int blockBytes;
   private final String path;
+  private final IoKind reads;
 
-  FileTransfer(DeviceIo io, VolumeLayout layout, String path) {
+  FileTransfer(DeviceIo io, VolumeLayout layout, String path, IoKind reads) {
+    this.reads = reads;
     this.io = io;
     this.layout = layout;
     this.blockBytes = layout.blockBytes();
@@ -62,7 +65,7 @@ final class FileTransfer {
   /** Reads any range. */
   void read(ExtentMap map, long offset, MemorySegment target) throws IOException {
     if (aligned(offset, target.byteSize()) && usable(target)) {
-      whole(map, false, offset, target);
+      whole(map, reads, offset, target);
       return;
     }
     long start = sectorBefore(offset);
@@ -70,7 +73,7 @@ final class FileTransfer {
     MemorySegment memory = io.borrow(end - start);
     try {
       MemorySegment copy = memory.asSlice(0, end - start);
-      whole(map, false, start, copy);
+      whole(map, reads, start, copy);
       MemorySegment.copy(copy, offset - start, target, 0, target.byteSize());
     } finally {
       io.release(memory);
@@ -96,10 +99,10 @@ final class FileTransfer {
     try {
       MemorySegment copy = memory.asSlice(0, end - start);
       if (offset > start) {
-        whole(map, false, start, copy.asSlice(0, SECTOR));
+        whole(map, reads, start, copy.asSlice(0, SECTOR));
       }
       if (offset + bytes < end && (end - start > SECTOR || offset == start)) {
-        whole(map, false, end - SECTOR, copy.asSlice(end - SECTOR - start, SECTOR));
+        whole(map, reads, end - SECTOR, copy.asSlice(end - SECTOR - start, SECTOR));
       }
       MemorySegment.copy(source, 0, copy, offset - start, bytes);
       long live = Math.max(size, offset + bytes);
@@ -115,16 +118,16 @@ final class FileTransfer {
   private void writeWhole(ExtentMap map, long offset, MemorySegment sectors, SectorWriter writer)
       throws IOException {
     if (!writer.write(offset, sectors)) {
-      whole(map, true, offset, sectors);
+      whole(map, IoKind.WRITE, offset, sectors);
     }
   }
 
   /** Transfers whole sectors and waits. */
-  private void whole(ExtentMap map, boolean write, long offset, MemorySegment memory)
+  private void whole(ExtentMap map, IoKind kind, long offset, MemorySegment memory)
       throws IOException {
     IoWait wait = new IoWait();
-    start(map, write, offset, memory, SectorSet.NONE, wait);
-    await(wait, write, offset);
+    start(map, kind, offset, memory, SectorSet.NONE, wait);
+    await(wait, kind.isWrite(), offset);
   }
 
   /** Waits for a transfer of this file. */
@@ -135,7 +138,7 @@ final class FileTransfer {
   /** Starts the device I/O for whole sectors in memory that the device can use. */
   void start(
       ExtentMap map,
-      boolean write,
+      IoKind kind,
       long offset,
       MemorySegment memory,
       SectorSet unchanged,
@@ -145,15 +148,15 @@ final class FileTransfer {
     int last = (int) ((offset + bytes - 1) / blockBytes);
     int volumeBlock = map.volumeBlock(block);
     if (volumeBlock >= 0 && map.runLength(block, last - block + 1) > last - block) {
-      device(write, deviceOffset(volumeBlock, offset), memory, unchanged, done);
+      io.start(kind, deviceOffset(volumeBlock, offset), memory, unchanged, done);
     } else {
-      startRuns(map, write, offset, memory, unchanged, done);
+      startRuns(map, kind, offset, memory, unchanged, done);
     }
   }
 
   private void startRuns(
       ExtentMap map,
-      boolean write,
+      IoKind kind,
       long offset,
       MemorySegment memory,
       SectorSet unchanged,
@@ -180,13 +183,13 @@ final class FileTransfer {
       int volumeBlock = map.volumeBlock(block);
       if (volumeBlock >= 0) {
         left.incrementAndGet();
-        device(
-            write,
+        io.start(
+            kind,
             deviceOffset(volumeBlock, at),
             piece,
             unchanged.slice(at - offset, runEnd - at),
             each);
-      } else if (write) {
+      } else if (kind.isWrite()) {
         failure.compareAndSet(null, new IOException("offset " + at + " has no block to write to"));
       } else {
         piece.fill((byte) 0);
@@ -194,14 +197,5 @@ final class FileTransfer {
       at = runEnd;
     }
     each.completed(null);
-  }
-
-  private void device(
-      boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
-    if (write) {
-      io.writeAsync(offset, memory, unchanged, done);
-    } else {
-      io.readAsync(offset, memory, done);
-    }
   }
 }

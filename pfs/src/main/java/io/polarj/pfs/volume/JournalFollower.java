@@ -1,5 +1,6 @@
 package io.polarj.pfs.volume;
 
+import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.journal.JournalReader;
@@ -17,19 +18,29 @@ import java.util.Map;
 final class JournalFollower {
   private final VolumeLoader loader;
   private final VolumeMetadata metadata;
+  private final VolumeDevice device;
   private VolumeLoader.Loaded loaded;
 
-  JournalFollower(VolumeLoader loader, VolumeLoader.Loaded loaded, VolumeMetadata metadata) {
+  JournalFollower(
+      VolumeLoader loader,
+      VolumeLoader.Loaded loaded,
+      VolumeMetadata metadata,
+      VolumeDevice device) {
+    this.device = device;
     this.loader = loader;
     this.loaded = loaded;
     this.metadata = metadata;
   }
 
-  /** Applies the writer's durable changes. */
+  /**
+   * Applies the writer's durable changes. The device is refreshed between reading and publishing
+   * them, so that a file's new blocks never show their earlier content (INV-PFS-3).
+   */
   void follow() throws IOException {
     if (metadata.isStale() || !readJournal()) {
       metadata.markStale(); // stays set if the load fails
       loaded = loader.load();
+      device.refresh();
       metadata.inJournal(loaded.journal().data());
       metadata.replace(loaded.namespace(), null);
     }
@@ -44,6 +55,7 @@ final class JournalFollower {
       try {
         sameWriter = journal.readSameWriter(changes::add);
       } finally {
+        device.refresh();
         metadata.inJournal(journal.data());
         take(changes); // even if a later batch is unreadable, since these are not read again
       }

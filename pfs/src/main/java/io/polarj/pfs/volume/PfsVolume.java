@@ -1,6 +1,7 @@
 package io.polarj.pfs.volume;
 
 import io.polarj.pfs.device.DeviceIo;
+import io.polarj.pfs.device.IoKind;
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.pfs.file.Access;
 import io.polarj.pfs.file.Errno;
@@ -92,7 +93,7 @@ public final class PfsVolume implements FileSystem {
             io, clock, BlockQuarantine.QUARANTINE_NANOS, loaded.superBlock(), loaded.namespace());
     volume.lastPoll = new JournalPoll(begun, volume.metadata.restores());
     volume.metadata.inJournal(loaded.journal().data());
-    volume.follower = new JournalFollower(loader, loaded, volume.metadata);
+    volume.follower = new JournalFollower(loader, loaded, volume.metadata, device);
     return volume;
   }
 
@@ -404,7 +405,12 @@ public final class PfsVolume implements FileSystem {
     }
     checkReadable(name);
     JournalPoll before = lastPoll;
-    VolumeFile file = new VolumeFile(this, before, names.open(name, modes, created), writable);
+    IoKind reads =
+        modes.contains(OpenMode.AS_OF_REFRESH) && readOnly()
+            ? IoKind.READ_AS_OF_REFRESH
+            : IoKind.READ;
+    VolumeFile file =
+        new VolumeFile(this, before, names.open(name, modes, created), writable, reads);
     if (modes.contains(OpenMode.TRUNCATE)) {
       emptied(file);
     }

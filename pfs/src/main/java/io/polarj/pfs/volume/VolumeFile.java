@@ -1,5 +1,6 @@
 package io.polarj.pfs.volume;
 
+import io.polarj.pfs.device.IoKind;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.PfsException;
@@ -40,7 +41,11 @@ final class VolumeFile implements PolarFile {
 
   /** {@code before} is the mount's last poll before the file was looked up. */
   VolumeFile(
-      PfsVolume volume, PfsVolume.JournalPoll before, Names.Opened opened, boolean writable) {
+      PfsVolume volume,
+      PfsVolume.JournalPoll before,
+      Names.Opened opened,
+      boolean writable,
+      IoKind reads) {
     this.volume = volume;
     this.metadata = volume.metadata();
     this.path = opened.path();
@@ -48,7 +53,7 @@ final class VolumeFile implements PolarFile {
     this.lastSeen = new Seen(before, opened.inode());
     this.writable = writable;
     this.blockBytes = volume.layout().blockBytes();
-    this.transfer = new FileTransfer(volume.io(), volume.layout(), path);
+    this.transfer = new FileTransfer(volume.io(), volume.layout(), path, reads);
   }
 
   @Override
@@ -395,6 +400,42 @@ final class VolumeFile implements PolarFile {
     return true;
   }
 
+  @Override
+  public boolean ordersWrites() {
+    InodeState state = inode;
+    return writable
+        && volume.io().device().ordersWrites()
+        && !metadata.isInJournal(state, 0, state.size());
+  }
+
+  /**
+   * Fails where {@link #writeAsync} would continue on another thread, which would lose the order.
+   */
+  @Override
+  public void writeInOrder(long offset, MemorySegment source, IoCallback done) {
+    long bytes = source.byteSize();
+    try {
+      checkAsync(true, offset, source);
+      FileLocks hold = hold(FileLocks::tryShared);
+      if (hold != null) {
+        InodeState state = hold.state();
+        boolean inPlace = offset + bytes <= state.size() && mapped(state.map(), offset, bytes);
+        SectorLocks.Write sectors =
+            inPlace && ordersWrites() ? state.writes().tryLock(offset, bytes) : null;
+        if (sectors != null) {
+          writeHeld(IoKind.WRITE_IN_ORDER, hold, sectors, offset, source, SectorSet.NONE, done);
+          return;
+        }
+        hold.close();
+      }
+      throw new PfsException(
+          Errno.EINVAL,
+          path + ": an ordered write needs allocated sectors that nothing else is changing");
+    } catch (IOException e) {
+      done.completed(e);
+    }
+  }
+
   /** Wraps the callback of a read-only mount's read, to repeat the read if it finished too late. */
   private IoCallback checked(long offset, MemorySegment target, IoCallback done) {
     PfsVolume.JournalPoll poll = volume.lastPoll();
@@ -425,19 +466,23 @@ final class VolumeFile implements PolarFile {
         Errno.EINVAL, path + ": offset " + offset + " is outside the allocated range");
   }
 
+  private void checkAsync(boolean write, long offset, MemorySegment memory) throws PfsException {
+    checkRange(offset, memory.byteSize());
+    if (write) {
+      checkWritable();
+    }
+    if (!FileTransfer.aligned(offset, memory.byteSize())
+        || !FileTransfer.usable(memory)
+        || memory.byteSize() == 0) {
+      throw new PfsException(
+          Errno.EINVAL, path + ": asynchronous transfers must be whole 4 KiB sectors");
+    }
+  }
+
   private void startAsync(
       boolean write, long offset, MemorySegment memory, SectorSet unchanged, IoCallback done) {
     try {
-      checkRange(offset, memory.byteSize());
-      if (write) {
-        checkWritable();
-      }
-      if (!FileTransfer.aligned(offset, memory.byteSize())
-          || !FileTransfer.usable(memory)
-          || memory.byteSize() == 0) {
-        throw new PfsException(
-            Errno.EINVAL, path + ": asynchronous transfers must be whole 4 KiB sectors");
-      }
+      checkAsync(write, offset, memory);
       FileLocks hold = hold(FileLocks::tryShared);
       if (hold == null) {
         // A truncation is in progress. The caller may be the thread that completes its I/O, so it
@@ -482,7 +527,7 @@ final class VolumeFile implements PolarFile {
       DataImages inJournal = metadata.inJournal();
       transfer.start(
           version.map(),
-          false,
+          IoKind.READ,
           offset,
           memory,
           unchanged,
@@ -499,7 +544,7 @@ final class VolumeFile implements PolarFile {
     boolean atOnce = !metadata.isInJournal(state, offset, memory.byteSize());
     SectorLocks.Write sectors = atOnce ? state.writes().tryLock(offset, memory.byteSize()) : null;
     if (sectors != null) {
-      writeHeld(hold, sectors, offset, memory, unchanged, done);
+      writeHeld(IoKind.WRITE, hold, sectors, offset, memory, unchanged, done);
     } else { // For example, another thread is writing part of a sector. The caller must not block.
       Thread.startVirtualThread(() -> writeLater(hold, offset, memory, unchanged, done));
     }
@@ -516,10 +561,11 @@ final class VolumeFile implements PolarFile {
       return;
     }
     SectorLocks.Write sectors = state.writes().lock(offset, memory.byteSize());
-    writeHeld(hold, sectors, offset, memory, unchanged, done);
+    writeHeld(IoKind.WRITE, hold, sectors, offset, memory, unchanged, done);
   }
 
   private void writeHeld(
+      IoKind kind,
       FileLocks hold,
       SectorLocks.Write sectors,
       long offset,
@@ -530,7 +576,7 @@ final class VolumeFile implements PolarFile {
     long reliedOn = state.changedBy();
     transfer.start(
         state.map(),
-        true,
+        kind,
         offset,
         memory,
         unchanged,

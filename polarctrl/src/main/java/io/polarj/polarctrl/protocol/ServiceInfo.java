@@ -34,6 +34,9 @@ public record ServiceInfo(
   /** The detail in which a volume's writer reports the code of its database's format level. */
   public static final String FORMAT_LEVEL = "format_level";
 
+  /** The detail in which a volume's writer reports the failure domain of its host. */
+  public static final String WRITER_DOMAIN = "writer_domain";
+
   /** The detail of a writer whose redo, pages or checkpoint are refused for lack of space. */
   public static final String OVERWRITES_REFUSED = "overwrites_refused";
 

@@ -44,6 +44,7 @@ import io.polarj.polarctrl.state.repair.PartialChunks;
 import io.polarj.polarctrl.state.repair.PlanTable;
 import io.polarj.polarctrl.state.repair.ReplicaRebuild;
 import io.polarj.polarctrl.state.repair.SurvivorMerge;
+import io.polarj.polarctrl.state.repair.WriterAffinity;
 import io.polarj.polarctrl.state.volume.ControlParts;
 import io.polarj.polarctrl.state.volume.ElectionStorage;
 import io.polarj.polarctrl.state.volume.LogGrants;
@@ -110,6 +111,7 @@ public final class ControlPlane {
   private final PlanTable plans;
   private final Mover mover;
   private final MovePlanner planner;
+  private final WriterAffinity affinity;
   private final DivergentReplicas divergent;
   private final ChunkLoss losses;
   private final SurvivorMerge survivors;
@@ -157,7 +159,8 @@ public final class ControlPlane {
     orders = new VolumeOrders(parts, toNode);
     plans = new PlanTable(store, reports, settings.moves());
     mover = new Mover(parts, plans, orphans, toNode);
-    LeaderBalancer leaders = new LeaderBalancer(parts, plans, toNode);
+    affinity = new WriterAffinity(parts, io);
+    LeaderBalancer leaders = new LeaderBalancer(parts, plans, affinity, toNode);
     planner = new MovePlanner(parts, plans, mover, orphans, leaders);
     divergent = new DivergentReplicas(parts, plans, new ReplicaRebuild(parts, plans, planner));
     Views views = new Views(parts, plans, planner, orphans, orders, io);
@@ -259,7 +262,9 @@ public final class ControlPlane {
     }
     long now = clock.nanoTime();
     nodes.heard(beat, changed, now);
-    io.onHeartbeat(beat, now);
+    if (io.onHeartbeat(beat, now)) {
+      planner.expedite();
+    }
     for (ChunkId chunk : reports.onHeartbeat(beat, now)) {
       watchers.changed(chunk);
       mover.changed(chunk, now);
@@ -322,6 +327,9 @@ public final class ControlPlane {
       return;
     }
     services.onHeartbeat(request.service(), now);
+    if (affinity.onHeartbeat(request.service())) {
+      planner.expedite();
+    }
     reply.accept(new ServiceHeartbeatReply(request.requestId(), settings.serviceLeaseMillis()));
   }
 

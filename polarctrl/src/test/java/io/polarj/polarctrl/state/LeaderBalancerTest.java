@@ -2,9 +2,17 @@ package io.polarj.polarctrl.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.protocol.AcquireWriter;
+import io.polarj.polarctrl.protocol.ServiceHeartbeat;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceKind;
+import io.polarj.polarctrl.protocol.WriterReply;
 import io.polarj.storage.protocol.DiskState;
+import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.Status;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,5 +137,91 @@ final class LeaderBalancerTest {
     allLedBy(2);
     bench.runSeconds(60);
     assertThat(leads(2)).isEqualTo(CHUNKS);
+  }
+
+  /** A new writer on that node's host, which reads the first chunks. */
+  private void writerOn(int node, int usedChunks) {
+    long volume = bench.servers.groups.firstKey().volume();
+    bench.ask(new AcquireWriter(bench.nextRequest(), volume, "writer", true));
+    bench.run(1);
+    long epoch = ((WriterReply) bench.onlyReply()).epoch();
+    bench.ask(
+        new ServiceHeartbeat(
+            bench.nextRequest(),
+            FakeChunkServers.CLUSTER,
+            new ServiceInfo(
+                "writer",
+                ServiceKind.PRIMARY,
+                1,
+                new Address("h", 0),
+                0,
+                volume,
+                0,
+                0,
+                epoch,
+                "running",
+                Map.of(ServiceInfo.WRITER_DOMAIN, bench.servers.node(node).domain))));
+    bench.replies.clear();
+    bench
+        .servers
+        .node(2)
+        .replicas
+        .forEach((chunk, replica) -> {
+          if (chunk.index() < usedChunks) {
+            replica.io = new IoCounters(epoch, 0, 0, 0, 0, 0);
+          }
+        });
+  }
+
+  @Test
+  void chunksInUseFollowEachNewWriterAtOnceAlsoWithANodeDown() {
+    begin();
+    writerOn(3, CHUNKS);
+    bench.runSeconds(2);
+    assertThat(leads()).containsExactly(0, 0, CHUNKS);
+
+    bench.servers.node(3).up = false;
+    writerOn(2, CHUNKS);
+    bench.runSeconds(2);
+    assertThat(leads()).containsExactly(0, CHUNKS, 0);
+    int handOvers = bench.servers.handOvers;
+    bench.servers.restart(3);
+    bench.runSeconds(500);
+    assertThat(bench.servers.handOvers).isEqualTo(handOvers);
+  }
+
+  @Test
+  void idleChunksAreLedByTheOtherHosts() {
+    begin();
+    writerOn(3, 6);
+    bench.runSeconds(120);
+    assertThat(leads()).containsExactly(3, 3, 6);
+    bench.runSeconds(600);
+    assertThat(leads()).containsExactly(4, 4, 4);
+  }
+
+  @Test
+  void writersZoneLeadsWhileItsHostCannot() {
+    bench.servers.node(2).domain = "east/host-2";
+    bench.servers.node(3).domain = "east/host-3";
+    begin();
+    bench.servers.node(3).disk = DiskState.FULL;
+    writerOn(3, CHUNKS);
+    bench.runSeconds(60);
+    assertThat(leads()).containsExactly(0, CHUNKS, 0);
+  }
+
+  @Test
+  void leadershipReturnsEverMoreRarelyToANodeThatGivesItAway() {
+    bench.withRebalance(true);
+    bench.volume("db", 1);
+    writerOn(3, 1);
+    for (int second = 0; second < 500; second++) {
+      bench.runSeconds(1);
+      if (leads(3) > 0) {
+        allLedBy(1);
+      }
+    }
+    assertThat(bench.servers.handOvers).isBetween(3, 8);
   }
 }

@@ -70,7 +70,7 @@ public final class CtrlKeys {
           "ctrl.rebalance",
           flag(),
           "on",
-          "Move replicas off failing or full disks and out of shared racks, and balance replicas and leaders across nodes.");
+          "Move replicas off failing or full disks and out of shared racks, balance replicas, and move the leaders of busy chunks to the primary's host.");
   public static final Setting<Boolean> CTRL_REMAKE =
       SUBJECT.declare(
           "ctrl.remake",

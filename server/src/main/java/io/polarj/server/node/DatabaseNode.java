@@ -218,7 +218,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
       return List.of(describe(replica.report()));
     }
     List<ServiceInfo> services = new ArrayList<>(now.service().standbyRequests().report());
-    services.add(describe(now.report()));
+    String domain = node.cluster().hosts().self().failureDomain();
+    services.add(describe(now.report().with(ServiceInfo.WRITER_DOMAIN, domain)));
     return services;
   }
 
@@ -240,6 +241,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     try {
       if (term == null && following) {
         replica.start();
+        replica.followFormatLevel();
       } else if (term != null && !term.service().healthy()) {
         resign(term.lease(), false, "it can no longer write to the volume");
       } else if (term != null && term.server() != null) {

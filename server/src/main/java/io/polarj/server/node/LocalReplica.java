@@ -1,7 +1,10 @@
 package io.polarj.server.node;
 
 import io.polarj.engine.buffer.InheritedPages;
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.replay.StandbyMarker;
+import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.replication.failover.NodeHost;
@@ -14,6 +17,7 @@ import io.polarj.server.role.VolumeAccess;
 import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.StandbyEndpoint;
 import io.polarj.sql.protocol.MySqlServer;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
@@ -26,7 +30,8 @@ import java.util.Optional;
  * <p>The node's worker thread starts and stops it. Any thread may read its state.
  */
 public final class LocalReplica {
-  private record Running(VolumeAccess access, ReplicaNode replica, MySqlServer server) {}
+  private record Running(
+      VolumeAccess access, ReplicaNode replica, ReplayedLevel level, MySqlServer server) {}
 
   private final NodeEnvironment node;
   private final SqlFront front;
@@ -71,12 +76,32 @@ public final class LocalReplica {
         new Running(
             access,
             replica,
+            new ReplayedLevel(() -> storageLevel(access, replica)),
             front.serve(
                 replica.engine(),
                 () -> {},
                 () -> source(replica),
                 StandbyEndpoint.NONE,
                 node.primarySqlAddress()));
+  }
+
+  /** Lets the mount use the requests of the database's level. Does not block. */
+  void followFormatLevel() {
+    Running now = running;
+    if (now.replica().serving()) {
+      now.level().poll().ifPresent(now.access()::allowFormats);
+    }
+  }
+
+  /** A standby has the level of its source, which says nothing about its own ChunkServers. */
+  private static FormatLevel storageLevel(VolumeAccess access, ReplicaNode replica) {
+    try {
+      return StandbyMarker.exists(access.fileSystem())
+          ? FormatLevel.V0_2
+          : replica.engine().formatLevel();
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure("the role of the volume cannot be read", e);
+    }
   }
 
   boolean started() {

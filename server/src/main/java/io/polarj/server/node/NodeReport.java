@@ -60,8 +60,12 @@ public record NodeReport(
   }
 
   NodeReport with(String detail, long value) {
+    return with(detail, String.valueOf(value));
+  }
+
+  NodeReport with(String detail, String value) {
     Map<String, String> all = new TreeMap<>(details);
-    all.put(detail, String.valueOf(value));
+    all.put(detail, value);
     return new NodeReport(kind, durableLsn, appliedLsn, epoch, state, all);
   }
 

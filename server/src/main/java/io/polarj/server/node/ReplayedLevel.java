@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The format level of a standby's database. It is in a page, which is read in the background, so
- * that a node's report never waits for storage. Thread-safe.
+ * The format level of a replica's or standby's database. It is in a page, which is read in the
+ * background, so that the caller never waits for storage. Thread-safe.
  */
 final class ReplayedLevel {
   private static final Logger LOG = LoggerFactory.getLogger(ReplayedLevel.class);

@@ -207,6 +207,9 @@ public final class VolumeAccess implements AutoCloseable {
       WriterLease lease = leases.acquire(loop, client, volume);
       boolean writer = lease != null;
       device = openDevice(name, networks, loop, network, client, volume, lease);
+      if (!cluster.hosts().otherAddresses().isEmpty()) {
+        device.runsOn(cluster.host());
+      }
       if (!Mkfs.formatted(device)) {
         if (!writer) {
           throw new IOException("no primary has formatted it yet");
@@ -375,7 +378,7 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /**
-   * Lets writes use the formats of the database's level. A branch's level can be ahead of the
+   * Lets requests use the formats of the database's level. A branch's level can be ahead of the
    * cluster's, whose ChunkServers it shares, so a branch keeps to the oldest formats.
    */
   public void allowFormats(FormatLevel level) {

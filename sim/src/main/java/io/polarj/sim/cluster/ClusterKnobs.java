@@ -15,6 +15,9 @@ final class ClusterKnobs {
   /** The maximum number of the volume's blocks that do not fit on a full disk. */
   static final int MAX_MISSING_BLOCKS = 7;
 
+  /** Far above the latency of a healthy disk, which would otherwise lose its leaders at random. */
+  static final int SLOW_MILLIS_WITH_MOVING_WRITER = 20;
+
   private final RandomStream random;
   private final ChunkServerConfig common;
   private final DiskGeometry ample;
@@ -28,10 +31,18 @@ final class ClusterKnobs {
     RandomStream rng = random.split("knobs");
     boolean tight = tightLog(random, options);
     // A full disk could not rebuild a divergent replica.
-    boolean needsSpace = options.has(Trait.SNAPSHOTS) || options.has(Trait.LOST_WRITE);
+    boolean needsSpace =
+        options.has(Trait.SNAPSHOTS)
+            || options.has(Trait.LOST_WRITE)
+            || options.has(Trait.MOVING_WRITER);
     boolean full = !needsSpace && random.split("full disk").chance(0.2);
     ChunkServerConfig drawn =
         draw(rng, options, tight).with(builder -> fit(random.split("fit"), builder, full));
+    if (options.has(Trait.MOVING_WRITER)) {
+      drawn =
+          drawn.with(builder ->
+              builder.disk = builder.disk.withSlowMillis(SLOW_MILLIS_WITH_MOVING_WRITER));
+    }
     this.common = options.has(Trait.CTRL_AWAY) ? drawn.with(ClusterKnobs::slow) : drawn;
     long walBytes = tight ? 1 << 20 : 8 << 20;
     long deviceBytes =
@@ -40,7 +51,9 @@ final class ClusterKnobs {
             + (18 + rng.nextInt(14))
                 * (options.has(Trait.SNAPSHOTS) ? 8L : 1L)
                 * DiskGeometry.BLOCK_BYTES;
-    this.logBytes = rng.chance(0.3) ? walBytes + (64 << 10) : 0;
+    // With a fast WAL disk, a slow data disk is reported only now and then.
+    this.logBytes =
+        rng.chance(0.3) && !options.has(Trait.MOVING_WRITER) ? walBytes + (64 << 10) : 0;
     this.ample = geometry(deviceBytes, walBytes, logBytes);
     DiskGeometry shrunk = ample;
     long needed = ClusterScenario.CHUNKS * ClusterScenario.CHUNK_BLOCKS;

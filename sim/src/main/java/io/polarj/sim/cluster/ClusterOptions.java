@@ -51,7 +51,13 @@ public record ClusterOptions(
     /** A single writer changes some sectors of 16 KiB pages, and sends them as patches. */
     PAGES,
     /** A single writer reads the ChunkServers' disks directly when it can. */
-    SHORT_CIRCUIT
+    SHORT_CIRCUIT,
+    /** Clients read the followers on their hosts, and refresh now and then. */
+    FOLLOWER_READS,
+    /** The hot sectors belong to an {@link OrderedWriter}. */
+    ORDERED_WRITES,
+    /** The writer reports a host, which changes. */
+    MOVING_WRITER
   }
 
   public boolean has(Trait trait) {

@@ -3,6 +3,7 @@ package io.polarj.sim.cluster;
 import io.polarj.pfs.shortcircuit.ShortCircuitDevice;
 import io.polarj.platform.loop.Probe;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimFabric;
 import io.polarj.platform.sim.SimLoop;
@@ -66,6 +67,7 @@ public final class ClusterScenario {
   private final SimLoop adminLoop;
   private final Mount.Hotspot hotspot;
   private VolumeInfo volume;
+  private OrderedWriter orderedWriter;
   private final SnapshotDriver snapshots;
   private final ReplicaChecker replicas;
   private final GroupWatch watch = new GroupWatch(nodes);
@@ -113,7 +115,9 @@ public final class ClusterScenario {
               violations::add));
     }
     this.hotspot =
-        new Mount.Hotspot(HOT_FIRST, HOT_SECTORS, CHUNKS * CHUNK_SECTORS, knobs.hotShare());
+        options.has(Trait.ORDERED_WRITES)
+            ? new Mount.Hotspot(0, HOT_SECTORS, HOT_FIRST, knobs.hotShare())
+            : new Mount.Hotspot(HOT_FIRST, HOT_SECTORS, CHUNKS * CHUNK_SECTORS, knobs.hotShare());
     SimLoop nemesisLoop = scheduler.newLoop("nemesis", 0);
     this.adminLoop = scheduler.newLoop("admin", 0);
     this.polarCtrl = new CtrlHost(scheduler, fabric, adminLoop, moves());
@@ -169,6 +173,14 @@ public final class ClusterScenario {
     polarCtrl.start();
     nodes.forEach(node -> node.host().start());
     createVolume();
+    if (options.has(Trait.ORDERED_WRITES)) {
+      startOrderedWriter();
+    }
+    MovingWriter moving =
+        new MovingWriter(nodes, adminLoop, admin, volume.id(), () -> newestEpoch, time);
+    if (options.has(Trait.MOVING_WRITER)) {
+      moving.start(options.chaosMillis() * MILLI);
+    }
     nemesis.start();
     long before = nodes.getFirst().host().logImage().requests();
     options
@@ -189,8 +201,15 @@ public final class ClusterScenario {
     nemesis.heal();
     decay.stop();
     advance(scheduler.nowNanos() + 800 * MILLI);
+    if (options.has(Trait.MOVING_WRITER)) {
+      mounts.forEach(mount -> mount.setThinkTime(100 * MILLI));
+      moving.check();
+    }
     clientsStopped = true;
     mounts.forEach(Mount::stop);
+    if (orderedWriter != null) {
+      orderedWriter.stop();
+    }
     requests = nodes.getFirst().host().logImage().requests() - before;
     if (knobs.fullDisk() != 0) {
       freeSpace();
@@ -221,6 +240,17 @@ public final class ClusterScenario {
     }
   }
 
+  private void startOrderedWriter() {
+    SimLoop loop = scheduler.newLoop("ordered", 0);
+    Network network =
+        new TamperedNetwork(
+            fabric.network(loop, new Address("ordered", 1)),
+            new EnabledBugs(options.injectedBugs()),
+            nodes);
+    orderedWriter = new OrderedWriter(loop, network, random.split("ordered"), violations::add);
+    orderedWriter.start(volume, newestEpoch);
+  }
+
   /** Discards enough for any disk, so that the replica on the full disk can catch up. */
   private void freeSpace() {
     await("requests complete despite a full disk", () -> settled() && !takingOver);
@@ -237,7 +267,7 @@ public final class ClusterScenario {
     if (options.has(Trait.LOST_NODE)) {
       lossMillis = 3_000;
     }
-    boolean levels = random.split("levelling").chance(0.3);
+    boolean levels = random.split("levelling").chance(0.3) || options.has(Trait.MOVING_WRITER);
     return new MoveSettings(lossMillis, 2, 4, levels, true, false, 0, 0, 200, 1_000);
   }
 
@@ -366,7 +396,8 @@ public final class ClusterScenario {
             hotspot,
             ofClone,
             violations::add,
-            options);
+            options,
+            nodes);
     mount.start(clone[0]);
     advance(scheduler.nowNanos() + 500 * MILLI);
     mount.stop();
@@ -553,7 +584,8 @@ public final class ClusterScenario {
               hotspot,
               history,
               violations::add,
-              options);
+              options,
+              nodes);
       if (options.has(Trait.SHORT_CIRCUIT)) {
         mount.shortCircuit(localDisks(random.split("disks" + id)), () -> epoch < newestEpoch);
       }
@@ -601,7 +633,7 @@ public final class ClusterScenario {
   }
 
   private boolean settled() {
-    return mounts.stream().allMatch(Mount::idle);
+    return mounts.stream().allMatch(Mount::idle) && (orderedWriter == null || orderedWriter.idle());
   }
 
   private void checkHistory() {

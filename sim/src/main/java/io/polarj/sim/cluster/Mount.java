@@ -11,18 +11,21 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.Probe;
 import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Network;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.platform.sim.SimFabric;
 import io.polarj.platform.sim.SimLoop;
-import io.polarj.platform.sim.SimNetwork;
 import io.polarj.platform.sim.SimScheduler;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.sim.cluster.ClusterOptions.Trait;
 import io.polarj.sim.fault.Completions;
+import io.polarj.sim.fault.EnabledBugs;
 import io.polarj.sim.history.Operation;
 import io.polarj.sim.history.Violation;
 import io.polarj.storage.disk.DiskGeometry;
+import io.polarj.storage.raft.BugInjector;
+import io.polarj.storage.raft.InjectedBug;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -44,22 +47,29 @@ final class Mount {
   /** The fraction of writes that are discards. */
   private static final double DISCARDS = 0.15;
 
+  /** The fraction of follower reads that a refresh precedes. */
+  private static final double REFRESHES = 0.25;
+
   /** Stretches the pauses between requests to about an election timeout. */
   private static final int IDLE_FACTOR = 50;
 
-  private static final SwitchSettings SETTINGS = new SwitchSettings(64, 150, 600, 5, 100, 12_000);
+  static final SwitchSettings SETTINGS = new SwitchSettings(64, 150, 600, 5, 100, 12_000);
 
   private final long id;
   private final long epoch;
   private final SimScheduler scheduler;
   private final SimLoop loop;
   private final PolarCtrlClient polarCtrl;
-  private final SimNetwork network;
+  private final Network network;
   private final RandomStream random;
   private final Hotspot hotspot;
   private final List<Operation> history;
   private final Consumer<Violation> violations;
   private final boolean discards;
+  private final BugInjector bugs;
+
+  /** Null unless the client reads followers. */
+  private final String host;
 
   /** Null unless the client writes pages. */
   private final PageImages pages;
@@ -67,6 +77,7 @@ final class Mount {
   private final List<Request> open = new ArrayList<>();
   private final int depth;
   private long thinkNanos;
+  private long refreshedNanos;
   private VolumeDevice device;
   private ShortCircuitDevice.Options localDisks;
   private BooleanSupplier deposed;
@@ -126,7 +137,8 @@ final class Mount {
       Hotspot hotspot,
       List<Operation> history,
       Consumer<Violation> violations,
-      ClusterOptions options) {
+      ClusterOptions options,
+      List<ServerNode> nodes) {
     this.id = id;
     this.epoch = epoch;
     this.scheduler = scheduler;
@@ -137,7 +149,13 @@ final class Mount {
     this.discards = options.has(Trait.DISCARDS);
     this.pages = options.has(Trait.PAGES) ? new PageImages() : null;
     this.loop = scheduler.newLoop("mount" + id, 0);
-    this.network = fabric.network(loop, new Address("mount" + id, 1));
+    this.bugs = new EnabledBugs(options.injectedBugs());
+    this.network =
+        new TamperedNetwork(fabric.network(loop, new Address("mount" + id, 1)), bugs, nodes);
+    this.host =
+        options.has(Trait.FOLLOWER_READS)
+            ? nodes.get(random.nextInt(nodes.size())).host().address().host()
+            : null;
     this.polarCtrl = new PolarCtrlClient(loop, network, CtrlHost.ADDRESS, id << 33);
     this.depth = 1 + random.nextInt(8);
     this.thinkNanos =
@@ -161,6 +179,8 @@ final class Mount {
                     ? opened
                     : new ShortCircuitDevice(opened, volume, loop, network, localDisks);
             device.allowFormats(FormatLevel.NEWEST);
+            opened.runsOn(host);
+            refreshedNanos = scheduler.nowNanos();
             loop.execute(this::think);
           } else if (!stopped) {
             loop.execute(() -> start(volume));
@@ -229,6 +249,7 @@ final class Mount {
     }
     long[] stored = pages != null && kind == Kind.WRITE ? pages.stored(first) : null;
     BitSet unchanged = new BitSet();
+    long invokedNanos = kind == Kind.READ ? readsFromNanos() : scheduler.nowNanos();
     for (int s = 0; s < count; s++) {
       long value = kind == Kind.WRITE ? id << 32 | sequence << 8 | s + 1 : 0;
       if (stored != null && s > 0 && random.chance(0.6)) {
@@ -239,8 +260,7 @@ final class Mount {
       for (long at = (long) s * SECTOR; at < (s + 1L) * SECTOR && value != 0; at += 8) {
         request.memory.set(ValueLayout.JAVA_LONG, at, value);
       }
-      Operation operation =
-          new Operation(kind != Kind.READ, epoch, first + s, value, scheduler.nowNanos());
+      Operation operation = new Operation(kind != Kind.READ, epoch, first + s, value, invokedNanos);
       request.operations.add(operation);
       if (!unchanged.get(s)) {
         history.add(operation);
@@ -259,12 +279,28 @@ final class Mount {
     }
   }
 
+  /** S10: a follower read is linearizable if it counts as invoked at the last refresh. */
+  private long readsFromNanos() {
+    if (host == null) {
+      return scheduler.nowNanos();
+    }
+    if (random.chance(REFRESHES)) {
+      refreshedNanos = scheduler.nowNanos();
+      if (!bugs.injects(InjectedBug.KEEP_READ_INDEX)) {
+        device.refresh();
+      }
+    }
+    return refreshedNanos;
+  }
+
   private void read(long offset, MemorySegment target, IoCallback done) {
     if (device instanceof ShortCircuitDevice local
         && !deposed.getAsBoolean()
         && local.readLocally(offset, target)) {
       loop.reached(Event.SHORT_CIRCUIT_READ);
       loop.execute(() -> done.completed(null));
+    } else if (host != null) {
+      device.readAsOfRefresh(offset, target, done);
     } else {
       device.read(offset, target, done);
     }

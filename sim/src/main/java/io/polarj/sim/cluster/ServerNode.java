@@ -171,7 +171,7 @@ final class ServerNode implements SimHost.Program {
         new ChunkServer(
             config,
             incarnation.loop(),
-            incarnation.network(),
+            new TamperedNetwork(incarnation.network(), config.raft().bugs(), List.of()),
             incarnation.disk(),
             incarnation.log(),
             incarnation.random().split("server"));

@@ -176,6 +176,26 @@ class ClusterScenarioTest {
     assertRecovers(seed, pages.with(Trait.SNAPSHOTS).with(Trait.DISCARDS));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void followersServeNoStalePage(long seed) {
+    ClusterOptions pages = ClusterOptions.DEFAULT.writingPages().with(Trait.FOLLOWER_READS);
+    assertRecovers(seed, pages.with(Trait.TIGHT_LOG).with(Trait.DISCARDS));
+    assertRecovers(seed, pages.with(Trait.BIT_ROT));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void overlappingWritesTakeEffectInOrder(long seed) {
+    assertRecovers(seed, ClusterOptions.DEFAULT.singleWriter().with(Trait.ORDERED_WRITES));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void leadersFollowTheWriter(long seed) {
+    assertRecovers(seed, ClusterOptions.DEFAULT.singleWriter().with(Trait.MOVING_WRITER));
+  }
+
   /** Some of these runs would pass unless the invariants were checked after every event. */
   @Test
   void violationLastingOneEventIsDetected() {

@@ -16,12 +16,14 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.DiskArea;
 import io.polarj.storage.protocol.DiskState;
+import io.polarj.storage.protocol.FollowerRead;
 import io.polarj.storage.protocol.GrowDisk;
 import io.polarj.storage.protocol.GrowDiskReply;
 import io.polarj.storage.protocol.LocateBlocks;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
 import io.polarj.storage.protocol.NodeMetrics;
+import io.polarj.storage.protocol.ReadIndexRequest;
 import io.polarj.storage.protocol.ScrubDisk;
 import io.polarj.storage.protocol.StorageMessage;
 import io.polarj.storage.raft.copy.CopyRateLimiter;
@@ -76,6 +78,7 @@ public final class ChunkServer {
   private Scrubber scrubber;
   private DiskGrower grower;
   private ClientCalls clients;
+  private FollowerCalls followerCalls;
   private ControlCalls controls;
   private LeadershipTransfers transfers;
   private Timer upkeep;
@@ -158,6 +161,7 @@ public final class ChunkServer {
     scrubber = new Scrubber(config.scrub(), loop, repairs);
     transfers = new LeadershipTransfers(config, loop, disk, peers, this::logSpace);
     clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);
+    followerCalls = new FollowerCalls(loop.clock(), groups, this::diskReadable);
     controls = new ControlCalls(config.node(), disk, peers, groups, this::serve, this::dropped);
     long session = random.split("pings " + disk.session()).nextLong();
     quiescence = new Quiescence(config, loop, peers, groups, session, rotation::woke);
@@ -363,6 +367,11 @@ public final class ChunkServer {
       }
       case GrowDisk request -> grow(from, request);
       case LocateBlocks request -> from.send(new BlockOffsets(request, locate(request)));
+      case ReadIndexRequest request -> followerCalls.readIndex(from, request);
+      case FollowerRead request -> {
+        scrubber.clientActive();
+        followerCalls.read(from, request);
+      }
       case ScrubDisk order -> {
         if (order.node() == config.node()) {
           scrubber.hurry();
@@ -403,11 +412,16 @@ public final class ChunkServer {
     }
   }
 
+  /** Whether clients should read this disk although they could ask a leader elsewhere. */
+  private boolean diskReadable() {
+    DiskState state = diskState();
+    return state == DiskState.HEALTHY || state == DiskState.FULL;
+  }
+
   private long[] locate(LocateBlocks request) {
     scrubber.clientActiveFor(BlockOffsets.LIFETIME_NANOS); // its reads are invisible here
     DiskReplica replica = disk.replica(request.chunk());
-    DiskState state = diskState();
-    if (replica == null || (state != DiskState.HEALTHY && state != DiskState.FULL)) {
+    if (replica == null || !diskReadable()) {
       return new long[0];
     }
     return IntStream.range(request.firstBlock(), replica.blocks().blockCount())

@@ -17,6 +17,7 @@ import io.polarj.storage.protocol.StorageMessage;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
 import io.polarj.storage.raft.Outcome;
+import io.polarj.storage.raft.ReplyCallback;
 import io.polarj.storage.raft.RequestId;
 import io.polarj.storage.raft.replica.ReplicaStatus;
 import io.polarj.storage.repair.Repairs;
@@ -189,15 +190,26 @@ final class ClientCalls {
                 request.payload(),
                 request.snapshot(),
                 request.patch()),
-            outcome -> {
-              backlog.ended(length);
-              if (missing > 0) {
-                quota.ended(members, missing);
+            new ReplyCallback() {
+              private long index;
+
+              @Override
+              public void committedAt(long entryIndex) {
+                index = entryIndex;
+                completed(Outcome.OK);
               }
-              if (outcome == Outcome.OK) {
-                group.io().written(length, loop.clock().nanoTime() - begun);
+
+              @Override
+              public void completed(Outcome outcome) {
+                backlog.ended(length);
+                if (missing > 0) {
+                  quota.ended(members, missing);
+                }
+                if (outcome == Outcome.OK) {
+                  group.io().written(length, loop.clock().nanoTime() - begun);
+                }
+                answer(from, request, group, outcome, index);
               }
-              answer(from, request, group, outcome);
             });
   }
 
@@ -236,7 +248,7 @@ final class ClientCalls {
               request.offset(),
               request.length(),
               request.snapshot(),
-              outcome -> answer(from, request, group, outcome));
+              outcome -> answer(from, request, group, outcome, 0));
     }
   }
 
@@ -256,9 +268,10 @@ final class ClientCalls {
     refuse(from, request, Status.BUSY, message);
   }
 
-  private void answer(Link from, SequencedRequest request, Group group, Outcome outcome) {
+  private void answer(
+      Link from, SequencedRequest request, Group group, Outcome outcome, long index) {
     if (outcome == Outcome.OK) {
-      from.send(WriteReply.ok(request).withSnapshot(group.replica().newestSnapshot()));
+      from.send(WriteReply.ok(request, index).withSnapshot(group.replica().newestSnapshot()));
       return;
     }
     ReplicaStatus status = group.replica().status();

@@ -6,7 +6,7 @@ import java.util.Objects;
  * The reply to a write. {@code clientId} and {@code sequence} repeat the request's.
  *
  * @param leaderHint the node number of the presumed leader, or 0 if unknown
- * @param newestEpoch the chunk's newest epoch if the status is STALE_EPOCH, otherwise 0
+ * @param epochOrIndex see {@link #newestEpoch} and {@link #index}
  * @param snapshot the newest snapshot begun at the chunk. The client records it before it completes
  *     the write, so that later requests are ordered after that snapshot
  */
@@ -16,7 +16,7 @@ public record WriteReply(
     long sequence,
     Status status,
     int leaderHint,
-    long newestEpoch,
+    long epochOrIndex,
     String message,
     int snapshot)
     implements StorageMessage {
@@ -32,18 +32,36 @@ public record WriteReply(
       long sequence,
       Status status,
       int leaderHint,
-      long newestEpoch,
+      long epochOrIndex,
       String message) {
-    this(chunk, clientId, sequence, status, leaderHint, newestEpoch, message, 0);
+    this(chunk, clientId, sequence, status, leaderHint, epochOrIndex, message, 0);
+  }
+
+  /** The chunk's newest epoch if the status is STALE_EPOCH, otherwise 0. */
+  public long newestEpoch() {
+    return status == Status.STALE_EPOCH ? epochOrIndex : 0;
+  }
+
+  /**
+   * The index of a successful write in the chunk's log. It is 0 from release 0.5, and for a retry
+   * of a write that was already committed.
+   */
+  public long index() {
+    return status == Status.OK ? epochOrIndex : 0;
   }
 
   public static WriteReply ok(SequencedRequest request) {
-    return of(request, Status.OK, "");
+    return ok(request, 0);
+  }
+
+  public static WriteReply ok(SequencedRequest request, long index) {
+    return new WriteReply(
+        request.chunk(), request.clientId(), request.sequence(), Status.OK, 0, index, "");
   }
 
   public WriteReply withSnapshot(int newest) {
     return new WriteReply(
-        chunk, clientId, sequence, status, leaderHint, newestEpoch, message, newest);
+        chunk, clientId, sequence, status, leaderHint, epochOrIndex, message, newest);
   }
 
   public static WriteReply of(SequencedRequest request, Status status, String message) {

@@ -10,8 +10,8 @@ import java.util.Objects;
  * @param clientId identifies the sending PolarSwitch incarnation; never reused after a restart
  * @param sequence counts this client's writes to this chunk from 1; a retry keeps its number (S7)
  * @param oldestPending this client's lowest unanswered sequence on this chunk, at most {@code
- *     sequence}. The chunk forgets and rejects all lower ones. A client never sends a write that
- *     overlaps one of its unanswered writes
+ *     sequence}. The chunk forgets and rejects all lower ones. Unanswered writes that overlap take
+ *     effect in any order, which {@link WriteReply#index} shows
  * @param snapshot the newest snapshot that the client knows of; the write is ordered after it
  * @param patch whether the payload is a {@link SectorPatch}, which needs format level 0.4. The
  *     reply is CONFLICT if the chunk may lack the omitted sectors

@@ -69,5 +69,13 @@ public enum InjectedBug {
   /** A clone starts while its base data is durable only in the log. */
   CLONE_BEFORE_DURABLE,
   /** A short-circuit read accepts whatever the local disk has. */
-  TRUST_LOCAL_COPY
+  TRUST_LOCAL_COPY,
+  /** A client keeps its read indexes across a refresh. */
+  KEEP_READ_INDEX,
+  /** A follower compares the read index with its last entry instead of its applied prefix. */
+  READ_BEYOND_APPLIED_PREFIX,
+  /** A client assumes that its overlapping writes were logged in the order of their calls. */
+  IGNORE_WRITE_ORDER,
+  /** PolarCtrl returns leadership to a slow disk on the writer's host. */
+  LEAD_ON_SLOW_DISK
 }

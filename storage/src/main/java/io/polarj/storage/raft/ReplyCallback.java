@@ -4,4 +4,9 @@ package io.polarj.storage.raft;
 @FunctionalInterface
 public interface ReplyCallback {
   void completed(Outcome outcome);
+
+  /** Called instead of {@link #completed} for a write whose entry has just been committed. */
+  default void committedAt(long index) {
+    completed(Outcome.OK);
+  }
 }

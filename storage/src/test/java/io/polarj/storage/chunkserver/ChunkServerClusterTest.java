@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.platform.random.RandomStream;
 import io.polarj.storage.protocol.DiskState;
+import io.polarj.storage.protocol.GroupTerm;
 import io.polarj.storage.protocol.NodeHeartbeat;
+import io.polarj.storage.protocol.ReadIndexReply;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.WriteReply;
@@ -74,6 +76,34 @@ class ChunkServerClusterTest {
       assertThat(refused.status()).isEqualTo(Status.STALE_EPOCH);
       assertThat(refused.newestEpoch()).isEqualTo(2);
       assertThat(cluster.write(2, 0, old).status()).isEqualTo(Status.OK);
+    }
+  }
+
+  @Test
+  void followerRefusesAReadIndexOfAnotherIncarnationOrHistory() throws Exception {
+    try (RealCluster cluster = new RealCluster(directory, 15)) {
+      cluster.createChunk();
+      cluster.write(1, 0, new byte[PAGE]);
+      int follower = cluster.leader() % 3 + 1;
+      ReadIndexReply before = cluster.readIndex(follower, reply -> reply.incarnation() != 0);
+      long term = before.term();
+      assertThat(cluster.followerRead(follower, before.incarnation(), term, 0).status())
+          .isEqualTo(Status.OK);
+      assertThat(cluster.followerRead(follower, before.incarnation(), term, 1_000).status())
+          .isEqualTo(Status.BUSY);
+      assertThat(
+              cluster
+                  .followerRead(follower, before.incarnation(), GroupTerm.afterLoss(term), 0)
+                  .status())
+          .isEqualTo(Status.BUSY);
+
+      cluster.kill(follower);
+      cluster.start(follower);
+      ReadIndexReply after = cluster.readIndex(follower, reply -> reply.incarnation() != 0);
+      assertThat(cluster.followerRead(follower, before.incarnation(), term, 0).status())
+          .isEqualTo(Status.BUSY);
+      assertThat(cluster.followerRead(follower, after.incarnation(), term, 0).status())
+          .isEqualTo(Status.OK);
     }
   }
 

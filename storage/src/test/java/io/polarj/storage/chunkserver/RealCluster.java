@@ -16,8 +16,11 @@ import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.FenceEpoch;
+import io.polarj.storage.protocol.FollowerRead;
 import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.protocol.NodeHeartbeat;
+import io.polarj.storage.protocol.ReadIndexReply;
+import io.polarj.storage.protocol.ReadIndexRequest;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.Status;
@@ -35,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Three ChunkServers with files as disks in one JVM, and a blocking client. */
 final class RealCluster implements AutoCloseable {
@@ -189,6 +193,32 @@ final class RealCluster implements AutoCloseable {
     return (ReadReply) untilFinal(id, new ReadRequest(CHUNK, id, offset, length));
   }
 
+  /** Asks until the node's answer satisfies the condition. */
+  ReadIndexReply readIndex(int node, Predicate<ReadIndexReply> wanted) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (System.nanoTime() < end) {
+      long id = 4_000_000 + ++sequence;
+      if (ask(node, id, new ReadIndexRequest(CHUNK, id)) instanceof ReadIndexReply reply
+          && wanted.test(reply)) {
+        return reply;
+      }
+    }
+    throw new AssertionError("node " + node + " gives no suitable read index");
+  }
+
+  /** Reads the first sector, and repeats that until the node answers. */
+  ReadReply followerRead(int node, long incarnation, long term, long index) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (System.nanoTime() < end) {
+      long id = 5_000_000 + ++sequence;
+      if (ask(node, id, new FollowerRead(CHUNK, id, 0, 4096, incarnation, term, index))
+          instanceof ReadReply reply) {
+        return reply;
+      }
+    }
+    throw new AssertionError("node " + node + " does not answer");
+  }
+
   ControlReply fence(long epoch) throws Exception {
     sequence++;
     long id = 3_000_000 + sequence;
@@ -243,6 +273,7 @@ final class RealCluster implements AutoCloseable {
         switch (message) {
           case WriteReply m -> m.sequence();
           case ReadReply m -> m.requestId();
+          case ReadIndexReply m -> m.requestId();
           case ControlReply m -> m.requestId();
           default -> 0;
         };

@@ -79,6 +79,9 @@ class StorageCodecTest {
           new ReadRequest(CHUNK, 13, 4096, 16384),
           new LocateBlocks(CHUNK, 1024),
           new BlockOffsets(new LocateBlocks(CHUNK, 1024), new long[] {-1, 1L << 40}),
+          new ReadIndexRequest(CHUNK, 3),
+          new ReadIndexReply(CHUNK, 3, 4, 5, ReadIndexReply.NO_INDEX),
+          new FollowerRead(CHUNK, 3, 4096, 8192, 4, 5, 6),
           new ReadReply(CHUNK, 13, Status.OK, 0, new byte[] {9}, "", 0),
           new CreateChunk(14, CHUNK, 1 << 26, 1, List.of(MEMBER)),
           new CreateChunk(

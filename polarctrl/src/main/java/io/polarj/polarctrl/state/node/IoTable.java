@@ -12,6 +12,9 @@ public final class IoTable {
   private static final long WINDOW_NANOS = 5_000_000_000L;
   private static final long STALE_NANOS = 20_000_000_000L;
 
+  /** A chunk counts as in use for this long after its last request. */
+  private static final long IN_USE_NANOS = 600_000_000_000L;
+
   /** Counts per second; micros are microseconds of latency per second. */
   public static final class Rates {
     private double reads;
@@ -28,6 +31,10 @@ public final class IoTable {
       writes += other.writes;
       writtenBytes += other.writtenBytes;
       writeMicros += other.writeMicros;
+    }
+
+    public double writes() {
+      return writes;
     }
 
     public double requests() {
@@ -55,14 +62,33 @@ public final class IoTable {
 
   private final TreeMap<ChunkId, TreeMap<Integer, Track>> tracks = new TreeMap<>();
 
-  public void onHeartbeat(NodeHeartbeat beat, long nowNanos) {
+  private final TreeMap<ChunkId, Long> usedNanos = new TreeMap<>();
+
+  /** Returns whether a chunk has come into use. */
+  public boolean onHeartbeat(NodeHeartbeat beat, long nowNanos) {
+    boolean cameIntoUse = false;
     for (ChunkReport report : beat.reports()) {
       Track track =
           tracks
               .computeIfAbsent(report.chunk(), chunk -> new TreeMap<>())
               .computeIfAbsent(beat.node(), node -> new Track());
+      if (requests(report.io()) > (track.newest == null ? 0 : requests(track.newest))) {
+        cameIntoUse |= !inUse(report.chunk(), nowNanos);
+        usedNanos.put(report.chunk(), nowNanos);
+      }
       record(track, report.io(), nowNanos);
     }
+    return cameIntoUse;
+  }
+
+  private static long requests(IoCounters io) {
+    return io.reads() + io.writes();
+  }
+
+  /** Whether clients have read or written the chunk lately. */
+  public boolean inUse(ChunkId chunk, long nowNanos) {
+    Long used = usedNanos.get(chunk);
+    return used != null && nowNanos - used < IN_USE_NANOS;
   }
 
   private static void record(Track track, IoCounters io, long nowNanos) {
@@ -94,7 +120,7 @@ public final class IoTable {
     return rates;
   }
 
-  /** The sum over the chunk's replicas. Only the leader's rates are above zero. */
+  /** The sum over the chunk's replicas. */
   public Rates of(ChunkId chunk, long nowNanos) {
     Rates sum = new Rates();
     TreeMap<Integer, Track> replicas = tracks.get(chunk);

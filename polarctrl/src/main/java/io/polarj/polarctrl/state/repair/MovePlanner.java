@@ -108,7 +108,7 @@ public final class MovePlanner {
     return message;
   }
 
-  /** Brings the next check forward, after a change of a chunk's leader or members. */
+  /** Brings the next check forward, after a change of a chunk's leader, members or use. */
   public void expedite() {
     schedule.expedite();
   }
@@ -164,22 +164,21 @@ public final class MovePlanner {
         rebalance(chunks, targets, nowNanos);
       }
     }
-    if (settings.rebalance()) {
-      balanceLeaders(chunks, targets, nowNanos);
-    }
-    if (needs.isEmpty()
+    boolean leadersFollow = settings.rebalance() && placeLeaders(chunks, targets, nowNanos);
+    if (!leadersFollow
+        && needs.isEmpty()
         && plans.open().isEmpty()
         && chunks.stream().allMatch(MovePlanner::allHealthy)) {
       schedule.idle(chunks.size());
     }
   }
 
-  private void balanceLeaders(
+  private boolean placeLeaders(
       List<ChunkHealth.Assessment> chunks, List<Placement.Candidate> targets, long nowNanos) {
     Set<Integer> eligible = new TreeSet<>();
     targets.forEach(candidate -> eligible.add(candidate.node()));
     eligible.removeIf(evacuation::coolingDown);
-    leaders.check(
+    return leaders.check(
         chunks, eligible, node -> evacuation.failing(node) || evacuation.slow(node), nowNanos);
   }
 

@@ -30,6 +30,7 @@ import io.polarj.storage.protocol.DeleteChunk;
 import io.polarj.storage.protocol.DetachChunk;
 import io.polarj.storage.protocol.DiscardRequest;
 import io.polarj.storage.protocol.FenceEpoch;
+import io.polarj.storage.protocol.FollowerRead;
 import io.polarj.storage.protocol.GrowDisk;
 import io.polarj.storage.protocol.GrowDiskReply;
 import io.polarj.storage.protocol.LocateBlocks;
@@ -37,6 +38,8 @@ import io.polarj.storage.protocol.MergeSurvivors;
 import io.polarj.storage.protocol.NameSnapshots;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
+import io.polarj.storage.protocol.ReadIndexReply;
+import io.polarj.storage.protocol.ReadIndexRequest;
 import io.polarj.storage.protocol.ReadReply;
 import io.polarj.storage.protocol.ReadRequest;
 import io.polarj.storage.protocol.ScrubDisk;
@@ -80,6 +83,9 @@ public final class StorageCodec implements MessageCodec {
   private static final int GROW_DISK_REPLY = TYPE_BASE + 49;
   private static final int LOCATE_BLOCKS = TYPE_BASE + 50;
   private static final int BLOCK_OFFSETS = TYPE_BASE + 51;
+  private static final int READ_INDEX_REQUEST = TYPE_BASE + 52;
+  private static final int READ_INDEX_REPLY = TYPE_BASE + 53;
+  private static final int FOLLOWER_READ = TYPE_BASE + 54;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -118,7 +124,7 @@ public final class StorageCodec implements MessageCodec {
       case WriteReply m -> {
         putChunk(out, m.chunk());
         out.putLong(m.clientId()).putLong(m.sequence()).putByte(m.status().code());
-        out.putInt(m.leaderHint()).putLong(m.newestEpoch());
+        out.putInt(m.leaderHint()).putLong(m.epochOrIndex());
         putText(out, m.message());
         out.putInt(m.snapshot());
         yield WRITE_REPLY;
@@ -135,6 +141,22 @@ public final class StorageCodec implements MessageCodec {
         putText(out, m.message());
         out.putInt(m.snapshot());
         yield READ_REPLY;
+      }
+      case ReadIndexRequest m -> {
+        putChunk(out, m.chunk());
+        out.putLong(m.requestId());
+        yield READ_INDEX_REQUEST;
+      }
+      case ReadIndexReply m -> {
+        putChunk(out, m.chunk());
+        out.putLong(m.requestId()).putLong(m.incarnation()).putLong(m.term()).putLong(m.index());
+        yield READ_INDEX_REPLY;
+      }
+      case FollowerRead m -> {
+        putChunk(out, m.chunk());
+        out.putLong(m.requestId()).putLong(m.offset()).putInt(m.length());
+        out.putLong(m.incarnation()).putLong(m.term()).putLong(m.index());
+        yield FOLLOWER_READ;
       }
       case LocateBlocks m -> {
         putChunk(out, m.chunk());
@@ -308,6 +330,18 @@ public final class StorageCodec implements MessageCodec {
               payload(in, StorageLimits.MAX_READ_BYTES),
               text(in),
               newestSnapshot(in));
+      case READ_INDEX_REQUEST -> new ReadIndexRequest(chunk(in), in.getLong());
+      case READ_INDEX_REPLY ->
+          new ReadIndexReply(chunk(in), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+      case FOLLOWER_READ ->
+          new FollowerRead(
+              chunk(in),
+              in.getLong(),
+              in.getLong(),
+              in.getInt(),
+              in.getLong(),
+              in.getLong(),
+              in.getLong());
       case LOCATE_BLOCKS -> new LocateBlocks(chunk(in), in.getInt());
       case BLOCK_OFFSETS -> new BlockOffsets(new LocateBlocks(chunk(in), in.getInt()), offsets(in));
       case CREATE_CHUNK ->

@@ -63,6 +63,7 @@ public final class ApplyQueue {
 
   private boolean awaitingSpace;
   private int suspensions;
+  private long copiesBegun;
   private boolean closed;
 
   /**
@@ -235,6 +236,16 @@ public final class ApplyQueue {
   /** Stops applying entries during a full copy, whose data may be newer than they are. */
   public void suspend() {
     suspensions++;
+    copiesBegun++;
+  }
+
+  public boolean suspended() {
+    return suspensions > 0;
+  }
+
+  /** The number of calls of {@link #suspend}. */
+  public long copiesBegun() {
+    return copiesBegun;
   }
 
   /**

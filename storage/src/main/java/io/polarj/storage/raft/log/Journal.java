@@ -105,6 +105,15 @@ public final class Journal {
     return committed;
   }
 
+  /** The highest committed index, which may lie above uncommitted ones. */
+  public long highestCommitted() {
+    long index = ring.last();
+    while (index > committed && (ring.slot(index) == null || !ring.slot(index).committed)) {
+      index--;
+    }
+    return Math.max(index, committed);
+  }
+
   /**
    * The end of the prefix that was committed while the current segment's leader was serving. It
    * holds that leader's entries and no no-ops. Never above {@link #committed()}.

@@ -4,6 +4,7 @@ import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.Outcome;
 import io.polarj.storage.raft.RaftProbe;
 import io.polarj.storage.raft.ReadReplyCallback;
+import io.polarj.storage.raft.ReplyCallback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -26,8 +27,7 @@ final class LeaderReads {
    *
    * @param round 0 until that round has been sent
    */
-  private record Waiting(
-      long round, int snapshot, long offset, int length, ReadReplyCallback done) {}
+  private record Waiting(long round, ReplyCallback confirmed) {}
 
   /**
    * Creates the read path of one term.
@@ -53,8 +53,19 @@ final class LeaderReads {
   }
 
   void read(int snapshot, long offset, int length, ReadReplyCallback done) {
+    confirm(outcome -> {
+      if (outcome == Outcome.OK) {
+        core.applies.read(snapshot, core.journal.last(), offset, length, done);
+      } else {
+        done.completed(outcome, null);
+      }
+    });
+  }
+
+  /** Replies OK once it is certain that no other leader had served before this call. */
+  void confirm(ReplyCallback confirmed) {
     if (alone || (core.settings.leaseReads() && lease.valid())) {
-      core.applies.read(snapshot, core.journal.last(), offset, length, done);
+      confirmed.completed(Outcome.OK);
       return;
     }
     if (core.settings.leaseReads()) {
@@ -63,7 +74,7 @@ final class LeaderReads {
     if (fresh.isEmpty()) {
       core.loop.execute(this::askQuorum); // one round for all reads of a loop iteration
     }
-    fresh.add(new Waiting(0, snapshot, offset, length, done));
+    fresh.add(new Waiting(0, confirmed));
   }
 
   /** Starts a new round, since one that began before a read arrived proves nothing for it. */
@@ -76,7 +87,7 @@ final class LeaderReads {
       round = lease.quorumRound();
     }
     for (Waiting read : fresh) {
-      waiting.add(new Waiting(round, read.snapshot, read.offset, read.length, read.done));
+      waiting.add(new Waiting(round, read.confirmed));
     }
     fresh.clear();
     if (core.injects(InjectedBug.READ_BY_OLD_ROUND)) {
@@ -91,8 +102,7 @@ final class LeaderReads {
   /** Starts the reads whose round has been answered. */
   void release() {
     while (!waiting.isEmpty() && waiting.getFirst().round <= lease.quorumRound()) {
-      Waiting read = waiting.removeFirst();
-      core.applies.read(read.snapshot, core.journal.last(), read.offset, read.length, read.done);
+      waiting.removeFirst().confirmed.completed(Outcome.OK);
     }
   }
 
@@ -103,7 +113,7 @@ final class LeaderReads {
     refused.addAll(fresh);
     waiting.clear();
     fresh.clear();
-    refused.forEach(read -> read.done.completed(Outcome.NOT_LEADER, null));
+    refused.forEach(read -> read.confirmed.completed(Outcome.NOT_LEADER));
     core.applies.refuseReads();
   }
 }

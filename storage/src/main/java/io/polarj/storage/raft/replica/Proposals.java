@@ -262,8 +262,9 @@ final class Proposals {
 
   /** Called when the entry is committed. */
   void committed(long index, EntryHeader header) {
-    if (header.kind().changesBytes()) {
-      answer(waiters.remove(index), Outcome.OK);
+    List<ReplyCallback> callbacks = header.kind().changesBytes() ? waiters.remove(index) : null;
+    if (callbacks != null) {
+      callbacks.forEach(callback -> callback.committedAt(index));
     }
   }
 

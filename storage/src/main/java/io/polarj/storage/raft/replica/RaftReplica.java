@@ -1,6 +1,9 @@
 package io.polarj.storage.raft.replica;
 
+import io.polarj.storage.protocol.FollowerRead;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.GroupTerm;
+import io.polarj.storage.protocol.ReadIndexReply;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.raft.Outcome;
 import io.polarj.storage.raft.ReadReplyCallback;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 
 /**
  * The public interface of one chunk replica. Validates requests from clients and PolarCtrl and
@@ -31,11 +35,13 @@ public final class RaftReplica {
   private final Roles roles;
   private final Core core;
   private final Inbox inbox;
+  private final long firstIncarnation;
 
   public RaftReplica(ReplicaSetup setup, RaftListener listener) {
     this.roles = new Roles(setup, listener);
     this.core = roles.core();
     this.inbox = new Inbox(roles, listener);
+    this.firstIncarnation = 1 + core.random.split("incarnation " + core.now()).nextLong(1L << 62);
   }
 
   /**
@@ -186,6 +192,61 @@ public final class RaftReplica {
     } else {
       leader.reads().read(snapshot, offset, length, done);
     }
+  }
+
+  /**
+   * Passes an index that no entry committed before this call exceeds, or {@link
+   * ReadIndexReply#NO_INDEX} if this replica is not the leader.
+   */
+  public void readIndex(LongConsumer done) {
+    Leader leader = roles.leader();
+    if (leader == null || !leader.serving()) {
+      done.accept(ReadIndexReply.NO_INDEX);
+      return;
+    }
+    roles.used();
+    leader
+        .reads()
+        .confirm(outcome ->
+            done.accept(
+                outcome == Outcome.OK ? core.journal.highestCommitted() : ReadIndexReply.NO_INDEX));
+  }
+
+  /** Changes with every restart and full copy. 0 until the replay or the copy has ended. */
+  public long incarnation() {
+    return roles.alive() && core.applies.replayed() && !core.applies.suspended()
+        ? firstIncarnation + core.applies.copiesBegun()
+        : 0;
+  }
+
+  /** Serves the read in any role, or replies BUSY. It does not wake a quiescent group. */
+  public void read(FollowerRead request, ReadReplyCallback done) {
+    if (!inChunk(request.offset(), request.length(), WriteRequest.MAX_BYTES)) {
+      done.completed(Outcome.INVALID, null);
+    } else if (!canServe(request)) {
+      done.completed(Outcome.BUSY, null);
+    } else {
+      core.applies.read(
+          0,
+          request.index(),
+          request.offset(),
+          request.length(),
+          (outcome, bytes) -> {
+            if (canServe(request)) {
+              done.completed(outcome, bytes);
+            } else {
+              done.completed(Outcome.BUSY, null); // A full copy has begun meanwhile.
+            }
+          });
+    }
+  }
+
+  /** After an accepted loss, an index names different entries on the abandoned replicas. */
+  private boolean canServe(FollowerRead request) {
+    return request.incarnation() != 0
+        && request.incarnation() == incarnation()
+        && GroupTerm.losses(request.term()) == GroupTerm.losses(core.journal.hard().barrierTerm())
+        && core.applies.applied() >= request.index();
   }
 
   /**
