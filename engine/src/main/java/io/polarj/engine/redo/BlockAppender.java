@@ -15,15 +15,15 @@ import java.util.Optional;
 /**
  * Packs redo into checksummed blocks, and writes them to the redo files. {@link #append} writes and
  * syncs on the calling thread. On a file system that writes through, {@link #appendAsync} leaves
- * several writes in flight.
+ * several writes in flight. If it also orders writes, both methods do.
  *
  * <p>Invariants:
  *
  * <ul>
  *   <li>The writes in flight together span at most {@link LogWriter#MAX_WRITE_BYTES} of one file,
  *       which bounds what a crash can tear. A write may therefore end inside a group.
- *   <li>Writes in flight share no block (S7), so none follows one that ends in a partly filled
- *       block.
+ *   <li>Writes in flight share a partly filled block only if the file keeps them in order (S11).
+ *       Otherwise none follows a write that ends in such a block (S7).
  *   <li>A partly filled last block is rewritten with its durable payload unchanged.
  *   <li>A write that was refused for lack of space is retried with the same bytes at the same
  *       offset, in pieces if it is large ({@link EmergencyRedo}).
@@ -41,6 +41,12 @@ final class BlockAppender implements LogAppender {
   /** Commits that arrive while this many writes are in flight share the next. */
   private static final int MAX_IN_FLIGHT = 4;
 
+  /**
+   * Ordered writes are spaced by their latency divided by {@link #MAX_IN_FLIGHT}, or a burst of
+   * commits would use them up at once. This limit leaves room for some that take longer than usual.
+   */
+  private static final int MAX_ORDERED_IN_FLIGHT = 2 * MAX_IN_FLIGHT;
+
   private final RedoFiles files;
   private final long epoch;
   private final Arena arena = Arena.ofShared();
@@ -51,6 +57,9 @@ final class BlockAppender implements LogAppender {
   private final RecentRedo recent = new RecentRedo();
   private long firstBlock; // The number of the block at the start of the staging area.
   private long staged; // A position.
+  private volatile long sentLsn; // The end of the last write that was left in flight.
+  private volatile boolean ordered; // Whether that write was.
+  private volatile long sentNanos;
   private volatile Runnable completion = () -> {};
 
   BlockAppender(RedoFiles files, long epoch, long startLsn, byte[] lastBlock) {
@@ -71,7 +80,8 @@ final class BlockAppender implements LogAppender {
     }
     writes.throwFailure();
     long from = RedoFormat.position(durableLsn());
-    if (from == staged) {
+    boolean fresh = from == staged; // Otherwise a write has failed, and is repeated.
+    if (fresh) {
       rewind();
       stage(buffer, stageable(buffer));
     }
@@ -82,6 +92,10 @@ final class BlockAppender implements LogAppender {
       return false;
     }
     PolarFile file = files.writable(fileOf(from));
+    if (fresh && file.ordersWrites() && !emergency.needsProbe(blockLsn(from))) {
+      send(file, from, true); // A blocking write would keep later commits from starting theirs.
+      return true;
+    }
     emergency.write(file, blockLsn(from), blocks(from));
     file.sync();
     writes.durableUpTo(RedoFormat.lsn(staged));
@@ -100,9 +114,10 @@ final class BlockAppender implements LogAppender {
     if (emergency.needsProbe(blockLsn(from))) {
       return false;
     }
+    boolean inOrder = file.ordersWrites();
     if (durableLsn() == RedoFormat.lsn(from)) {
       rewind();
-    } else if (from % RedoFormat.PAYLOAD_BYTES != 0 || !writes.admits(MAX_IN_FLIGHT)) {
+    } else if (!mayJoinWritesInFlight(inOrder)) {
       return false;
     }
     long end = stageable(buffer);
@@ -113,15 +128,51 @@ final class BlockAppender implements LogAppender {
     if (from == staged) {
       return false;
     }
-    IoCallback done = writes.add(RedoFormat.lsn(staged), completion);
+    send(file, from, inOrder);
+    return true;
+  }
+
+  private boolean mayJoinWritesInFlight(boolean inOrder) {
+    if (inOrder && ordered) {
+      return System.nanoTime() - sentNanos >= spacingNanos()
+          && writes.admits(MAX_ORDERED_IN_FLIGHT);
+    }
+    return staged % RedoFormat.PAYLOAD_BYTES == 0 && writes.admits(MAX_IN_FLIGHT);
+  }
+
+  private long spacingNanos() {
+    return writes.latencyNanos() / MAX_IN_FLIGHT;
+  }
+
+  /** A write that is late may take very long, so its completion must begin the next. */
+  @Override
+  public long nanosUntilWritable(long lsn) {
+    long elapsed = System.nanoTime() - sentNanos;
+    if (!ordered || lsn <= sentLsn || elapsed >= writes.latencyNanos()) {
+      return Long.MAX_VALUE;
+    }
+    long spacing = Math.max(1, spacingNanos());
+    return spacing - elapsed % spacing;
+  }
+
+  /** Starts to write the staged redo from that position on. */
+  private void send(PolarFile file, long from, boolean inOrder) {
+    ordered = inOrder;
+    sentNanos = System.nanoTime();
+    sentLsn = RedoFormat.lsn(staged);
+    IoCallback done = writes.add(sentLsn, completion);
     MemorySegment blocks = blocks(from);
+    long offset = blockLsn(from) % files.fileBytes();
     emergency.recordWrite(blockLsn(from), blocks.byteSize());
     try {
-      file.writeAsync(blockLsn(from) % files.fileBytes(), blocks, done);
+      if (inOrder) {
+        file.writeInOrder(offset, blocks, done);
+      } else {
+        file.writeAsync(offset, blocks, done);
+      }
     } catch (RuntimeException e) {
       done.completed(new IOException("a redo write could not be started", e));
     }
-    return true;
   }
 
   /** Moves the last block to the start of the staging area. All staged redo must be durable. */

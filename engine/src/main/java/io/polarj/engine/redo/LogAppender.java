@@ -44,6 +44,14 @@ public interface LogAppender extends AutoCloseable {
   /** Whether a write is in flight, after which the completion listener will run. */
   boolean inFlight();
 
+  /**
+   * How long a thread that waits for the LSN may sleep before it should try to append again, unless
+   * a write completes earlier.
+   */
+  default long nanosUntilWritable(long lsn) {
+    return Long.MAX_VALUE;
+  }
+
   /** Sets the listener for writes that complete after {@link #append} has returned. */
   void onCompletion(Runnable listener);
 

@@ -35,7 +35,8 @@ import java.util.function.LongConsumer;
  * park. If some still wait afterwards, it begins an asynchronous write for them, and from then on
  * each completion begins the next write and wakes those whose LSN is durable. Only if the appender
  * cannot continue without blocking is one more waiter woken, which writes next. A background thread
- * writes the redo that no thread waits for.
+ * writes the redo that no thread waits for. An appender that spaces its writes also has the waiters
+ * wake when the next one is due.
  *
  * <p>The states of the log:
  *
@@ -214,7 +215,7 @@ public final class LogWriter implements AutoCloseable {
       push(waiter);
       // The holder of the lock checks the waiters after releasing it, and so finds this one.
       if (durableLsn() < lsn && (writing.isLocked() || appender.inFlight()) && failure() == null) {
-        LockSupport.parkNanos(this, 1_000_000_000L);
+        LockSupport.parkNanos(this, Math.min(1_000_000_000L, appender.nanosUntilWritable(lsn)));
       } else if (backingOff()) {
         LockSupport.parkNanos(this, IDLE_WRITE_NANOS);
       } else {

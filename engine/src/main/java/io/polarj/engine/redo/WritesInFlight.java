@@ -12,6 +12,7 @@ import java.util.Queue;
 final class WritesInFlight {
   private static final class Write {
     final long endLsn;
+    final long startNanos = System.nanoTime();
     boolean durable;
 
     Write(long endLsn) {
@@ -23,6 +24,7 @@ final class WritesInFlight {
   private final Queue<IOException> failures = new ArrayDeque<>();
   private volatile int count;
   private volatile long durableLsn;
+  private volatile long latencyNanos;
 
   WritesInFlight(long durableLsn) {
     this.durableLsn = durableLsn;
@@ -30,6 +32,11 @@ final class WritesInFlight {
 
   long durableLsn() {
     return durableLsn;
+  }
+
+  /** A moving average over the recent writes. */
+  long latencyNanos() {
+    return latencyNanos;
   }
 
   boolean any() {
@@ -57,6 +64,7 @@ final class WritesInFlight {
   private synchronized void completed(Write write, IOException error) {
     if (error == null) {
       write.durable = true;
+      latencyNanos += (System.nanoTime() - write.startNanos - latencyNanos) / 8;
     } else {
       failures.add(error);
     }
@@ -64,13 +72,13 @@ final class WritesInFlight {
       durableLsn = writes.remove().endLsn;
     }
     if (--count == 0) {
-      writes.clear();
       notifyAll();
     }
   }
 
   /** Records a blocking write, which covers any failed ones. None may be in flight. */
-  void durableUpTo(long lsn) {
+  synchronized void durableUpTo(long lsn) {
+    writes.clear();
     durableLsn = lsn;
   }
 

@@ -81,6 +81,7 @@ public final class FaultyFileSystem implements FileSystem {
   private volatile long usedBytes = 1L << 39;
   private volatile WriteObserver observer = (_, _, _) -> {};
   private volatile Consumer<HeldWrite> holder;
+  private volatile boolean ordersWrites;
 
   public FaultyFileSystem() {
     files = new ConcurrentSkipListMap<>();
@@ -147,6 +148,11 @@ public final class FaultyFileSystem implements FileSystem {
   /** Makes files write through, as on PolarFS, and passes each asynchronous write to the test. */
   public void holdAsyncWrites(Consumer<HeldWrite> newHolder) {
     holder = newHolder;
+  }
+
+  /** Offers ordered writes. They are held too, and the test must finish them in order. */
+  public void orderWrites() {
+    ordersWrites = true;
   }
 
   /** A read-only mount of the same volume. */
@@ -415,6 +421,16 @@ public final class FaultyFileSystem implements FileSystem {
             }
           };
       holder.accept(new HeldWrite(path, offset, source.byteSize(), finish));
+    }
+
+    @Override
+    public boolean ordersWrites() {
+      return ordersWrites;
+    }
+
+    @Override
+    public void writeInOrder(long offset, MemorySegment source, IoCallback done) {
+      writeAsync(offset, MemorySegment.ofArray(source.toArray(ValueLayout.JAVA_BYTE)), done);
     }
 
     /** Fails the write if a sector that it calls unchanged differs from the file's. */

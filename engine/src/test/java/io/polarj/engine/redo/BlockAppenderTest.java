@@ -34,6 +34,7 @@ final class BlockAppenderTest {
   private LogAppender appender;
   private LogBuffer buffer;
   private long epoch;
+  private boolean ordered;
 
   @BeforeEach
   void begin() throws IOException {
@@ -46,6 +47,9 @@ final class BlockAppenderTest {
 
   private void open(LogStore.Tail tail) throws IOException {
     volume.holdAsyncWrites(held::add);
+    if (ordered) {
+      volume.orderWrites();
+    }
     appender = tail.append(++epoch);
     buffer = new LogBuffer(Arena.ofAuto(), 4 << 20, RedoFormat.position(tail.lsn()));
   }
@@ -104,6 +108,31 @@ final class BlockAppenderTest {
     assertThat(commit(64)).isTrue();
     assertThat(commit(64)).isFalse();
     assertThat(held).extracting(HeldWrite::offset).containsExactly(4096L, 8192L);
+  }
+
+  @Test
+  void orderedWritesShareTheirLastBlockButNeverWithAPlainWrite() {
+    assertThat(commit(64)).isTrue();
+    volume.orderWrites();
+    assertThat(commit(64)).isFalse();
+    finish(0, null);
+    assertThat(appender.appendAsync(buffer)).isTrue();
+
+    buffer.markAwaited(publish(64));
+    while (!appender.appendAsync(buffer)) {
+      assertThat(appender.inFlight()).isTrue(); // The spacing ends by itself.
+    }
+    assertThat(held).extracting(HeldWrite::offset).containsExactly(4096L, 4096L);
+    finish(0, null);
+    assertThat(appender.durableLsn()).isEqualTo(published.get(2).endLsn());
+  }
+
+  @Test
+  void aWriteThatJoinsJustAfterTheLastOneHasFailedIsNotDurable() {
+    WritesInFlight writes = new WritesInFlight(0);
+    writes.add(1, () -> {}).completed(noSpace());
+    writes.add(2, () -> {}).completed(null);
+    assertThat(writes.durableLsn()).isZero();
   }
 
   @Test
@@ -178,13 +207,14 @@ final class BlockAppenderTest {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, Boolean.getBoolean("polarj.campaign") ? 1000 : 8);
+    return LongStream.range(0, Boolean.getBoolean("polarj.campaign") ? 1000 : 12);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void recoveryFindsAPrefixWithAllDurableRedo(long seed) throws IOException {
     random = new Random(seed);
+    ordered = seed % 2 == 1;
     for (int crash = 0; crash < 5; crash++) {
       for (int step = 0; step < 200; step++) {
         step();
@@ -194,6 +224,9 @@ final class BlockAppenderTest {
     }
     buffer.markAwaited(publish(64));
     for (int step = 0; step < 10 && appender.append(buffer); step++) {
+      if (ordered && !held.isEmpty()) {
+        finish(0, null);
+      }
       assertThat(held).isEmpty();
     }
     assertThat(appender.durableLsn()).isEqualTo(buffer.awaitedLsn());
@@ -206,7 +239,9 @@ final class BlockAppenderTest {
       case 3 -> appender.appendAsync(buffer);
       default -> {
         if (!held.isEmpty()) {
-          finish(random.nextInt(held.size()), random.nextInt(15) == 0 ? noSpace() : null);
+          finish(
+              ordered ? 0 : random.nextInt(held.size()),
+              random.nextInt(15) == 0 ? noSpace() : null);
         }
         appender.appendAsync(buffer);
       }
@@ -241,8 +276,9 @@ final class BlockAppenderTest {
       assertThat(write.path()).isEqualTo(RedoFormat.fileName(durableBlock / FILE_BYTES));
       assertThat(write.offset()).isGreaterThanOrEqualTo(end);
       end = write.offset() + write.length();
+      assertThat(end - durableBlock % FILE_BYTES).isLessThanOrEqualTo(LogWriter.MAX_WRITE_BYTES);
+      end -= ordered ? RedoFormat.BLOCK_BYTES : 0;
     }
-    assertThat(end - durableBlock % FILE_BYTES).isLessThanOrEqualTo(LogWriter.MAX_WRITE_BYTES);
   }
 
   private void crashAndRecover() throws IOException {
