@@ -148,14 +148,9 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
 
   @Override
   public boolean matchesVolume() {
-    refresh();
-    try {
-      Checkpoint now = CheckpointFile.read(fileSystem);
-      return now.copyEpoch() == start.copyEpoch()
-          && now.timelines().contains(timelines.positionAt(appliedLsn));
-    } catch (IOException e) {
-      throw new EngineException.StorageFailure("the checkpoint cannot be read", e);
-    }
+    Checkpoint now = storedCheckpoint();
+    return now.copyEpoch() == start.copyEpoch()
+        && now.timelines().contains(timelines.positionAt(appliedLsn));
   }
 
   @Override
@@ -188,6 +183,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
       } catch (EngineException.Corruption e) {
         // The writer may be rewriting the block, or the mount may not list a new file yet.
         if (attempt == READ_ATTEMPTS) {
+          requireRetained(reader.lsn());
           throw e;
         }
         LockSupport.parkNanos(1_000_000L);
@@ -196,6 +192,25 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
         throw new EngineException.StorageFailure(
             "redo at LSN " + reader.lsn() + " cannot be read", e);
       }
+    }
+  }
+
+  /** The primary keeps no redo below its checkpoint for a replica that it has evicted. */
+  private void requireRetained(long lsn) {
+    long checkpointLsn = storedCheckpoint().lsn();
+    if (lsn / start.redoFileBytes() < checkpointLsn / start.redoFileBytes()) {
+      throw new EngineException.NotServing(
+          "this replica is at LSN %d, and the primary has removed the redo below its checkpoint at %d"
+              .formatted(lsn, checkpointLsn));
+    }
+  }
+
+  private Checkpoint storedCheckpoint() {
+    refresh();
+    try {
+      return CheckpointFile.read(fileSystem);
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure("the checkpoint cannot be read", e);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.polarj.engine.kernel;
 
+import io.polarj.engine.error.EngineException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -81,6 +83,27 @@ final class ReplicaKernelTest {
       assertThat(mount.changes()).isZero();
       replica.close();
       primary.close();
+    }
+  }
+
+  @Test
+  void redoThatThePrimaryHasRemovedIsNotReportedAsCorruption() {
+    FaultyFileSystem fs = new FaultyFileSystem();
+    KernelFormat.format(fs, SETTINGS, 1, 2);
+    try (Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
+        ReplicaKernel evicted =
+            ReplicaKernel.open(fs.readOnlyMount(), SETTINGS, LogicalListener.NONE)) {
+      primary.start();
+      primary.spaces().create(SPACE);
+      RandomPages pages = new RandomPages(new Random(1), SPACE);
+      while (primary.redo().durableLsn() < 4 * SETTINGS.redoFileBytes()) {
+        pages.step(primary);
+        primary.redo().flush();
+      }
+      primary.flushAndCheckpoint();
+      assertThatThrownBy(() -> evicted.applyTo(primary.redo().durableLsn()))
+          .isInstanceOf(EngineException.NotServing.class)
+          .hasMessageContaining("the primary has removed the redo");
     }
   }
 
