@@ -1,5 +1,7 @@
 package io.polarj.tools.sim.cluster;
 
+import java.util.Collections;
+import java.util.Arrays;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.tools.sim.cluster.Host.Role;
 import io.polarj.tools.sim.os.Machine;
@@ -25,7 +27,7 @@ public enum Fault {
   /** The victim's packets reach no other machine of the cluster. */
   DROP_OUTGOING,
   DROP_INCOMING,
-  /** A one-way partition between the victim and one other machine. */
+  /** A one-way partition between the victim and one other machine. PolarCtrl may be at one end. */
   DROP_LINK,
   /** The node loses PolarCtrl and the other nodes, but keeps its storage and its clients. */
   ISOLATE_NODE,
@@ -66,9 +68,16 @@ public enum Fault {
       case DROP_INCOMING -> others.forEach(from -> cluster.tcp().lose(from, machine, _ -> true, 1));
       case DROP_LINK -> {
         Machine other = others.get(random.nextInt(others.size()));
-        List<Machine> path = random.chance(0.5) ? List.of(machine, other) : List.of(other, machine);
-        cluster.tcp().lose(path.getFirst(), path.getLast(), _ -> true, 1);
-        return "from " + path.getFirst() + " to " + path.getLast();
+        List<List<Machine>> ends = Arrays.asList(List.of(machine), List.of(other));
+        if (other != cluster.ctrlMachine() && random.chance(0.67)) {
+          int end = random.nextInt(2);
+          ends.set(end, List.of(ends.get(end).getFirst(), cluster.ctrlMachine()));
+        }
+        Collections.rotate(ends, random.nextInt(2));
+        for (Machine from : ends.getFirst()) {
+          ends.getLast().forEach(to -> cluster.tcp().lose(from, to, _ -> true, 1));
+        }
+        return "from " + ends.getFirst() + " to " + ends.getLast();
       }
       case ISOLATE_NODE -> {
         int ctrl = cluster.identity().polarCtrl().port();

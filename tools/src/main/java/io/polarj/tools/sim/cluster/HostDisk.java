@@ -29,6 +29,7 @@ final class HostDisk {
   private final RandomStream random;
   private final SimDiskImage image;
   private final BitSet allocated = new BitSet();
+  private long allocatedSectors;
   private @Nullable SimDisk opened;
   private boolean full;
 
@@ -84,7 +85,7 @@ final class HostDisk {
     @Override
     public HostSpace hostSpace() {
       return new HostSpace(
-          "the host", (long) allocated.cardinality() * SECTOR, full ? 0 : 4 * BYTES);
+          "the host", allocatedSectors * SECTOR, full ? 0 : 4 * BYTES);
     }
 
     @Override
@@ -110,7 +111,7 @@ final class HostDisk {
 
     @Override
     public void discard(long offset, long bytes, IoCallback done) {
-      allocated.clear(sector(offset), sector(offset + bytes));
+      mark(offset, bytes, false);
       super.discard(offset, bytes, done);
     }
 
@@ -119,8 +120,15 @@ final class HostDisk {
         process.loop().execute(() -> done.completed(new NoSpaceException("the host is full")));
         return false;
       }
-      allocated.set(sector(offset), sector(offset + bytes));
+      mark(offset, bytes, true);
       return true;
+    }
+
+    private void mark(long offset, long bytes, boolean inUse) {
+      int from = sector(offset);
+      int to = sector(offset + bytes);
+      allocatedSectors += (inUse ? to - from : 0) - allocated.get(from, to).cardinality();
+      allocated.set(from, to, inUse);
     }
 
     private static int sector(long offset) {

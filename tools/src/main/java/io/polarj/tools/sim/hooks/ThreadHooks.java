@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ThreadHooks {
+  private static final int SPINS_PER_YIELD = 128;
+
+  private static int spins;
+
   private ThreadHooks() {}
 
   /** The identifier of a new thread. */
@@ -45,8 +49,11 @@ public final class ThreadHooks {
     os().yieldThread();
   }
 
+  /** Most spins are bounded and end in a park, so only a long one must let other threads run. */
   public static void onSpinWait() {
-    os().yieldThread();
+    if (++spins % SPINS_PER_YIELD == 0) {
+      os().yieldThread();
+    }
   }
 
   public static void sleepNanos0(long nanos) throws InterruptedException {
