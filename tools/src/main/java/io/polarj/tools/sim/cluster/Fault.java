@@ -40,6 +40,10 @@ public enum Fault {
 
   private static final long DAY_MILLIS = 86_400_000;
 
+  boolean isNoticedAtOnce() {
+    return this == KILL_NODE || this == KILL_PROXY || this == SWITCHOVER || this == CLOCK_JUMP;
+  }
+
   boolean isOneWayPartition() {
     return this == DROP_OUTGOING || this == DROP_INCOMING || this == DROP_LINK;
   }

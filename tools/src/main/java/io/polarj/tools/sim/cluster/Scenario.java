@@ -40,7 +40,7 @@ public final class Scenario {
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
 
   private static final Duration POLL = Duration.ofMillis(50);
-  private static final int ROUNDS_PER_CHECK = 10;
+  private static final int ROUNDS_PER_CHECK = 50;
 
   /** Most faults come from this list, since failovers are the subject. */
   private static final List<Fault> DEPOSING =
@@ -116,15 +116,16 @@ public final class Scenario {
     workload.probes().forEach(client -> client.progress().restart(System.nanoTime()));
     int failovers = cluster.failovers();
     Host victim = random.chance(0.8) ? cluster.primary().orElseGet(this::anyHost) : anyHost();
-    Duration duration = upTo(Duration.ofSeconds(random.chance(0.3) ? 15 : 6));
-    Fault first = inject(victim, duration);
+    Fault first = anyFault();
+    Duration duration = durationOf(first);
+    inject(first, victim, duration);
     boolean alone = true;
     for (; random.chance(0.3); alone = false) {
       Waits.pause(upTo(Duration.ofSeconds(3)).dividedBy(1L << random.nextInt(8)));
       if (random.chance(0.3)) {
         repair();
       }
-      inject(anyHost(), upTo(duration));
+      inject(anyFault(), anyHost(), upTo(duration));
     }
     if (first.isOneWayPartition()) {
       Waits.pause(duration);
@@ -138,13 +139,21 @@ public final class Scenario {
     bystanders.forEach(this::recordPause);
   }
 
-  private Fault inject(Host victim, Duration duration) {
+  private Fault anyFault() {
     List<Fault> choice =
         plan.faults().isEmpty() && random.chance(0.6) ? DEPOSING : plan.faultsOrAll();
-    Fault fault = choice.get(random.nextInt(choice.size()));
+    return choice.get(random.nextInt(choice.size()));
+  }
+
+  /** A fault that no timeout must detect is seldom worth a long wait. */
+  private Duration durationOf(Fault fault) {
+    boolean brief = fault.isNoticedAtOnce() && random.chance(0.9);
+    return upTo(Duration.ofSeconds(brief ? 1 : random.chance(0.3) ? 15 : 6));
+  }
+
+  private void inject(Fault fault, Host victim, Duration duration) {
     String details = fault.inject(cluster, victim, duration, random);
     LOG.info("FAULT {} on {} for up to {} ms {}", fault, victim, duration.toMillis(), details);
-    return fault;
   }
 
   private void repair() {
