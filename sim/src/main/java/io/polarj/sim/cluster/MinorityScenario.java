@@ -50,7 +50,7 @@ public final class MinorityScenario {
   private static final long MILLI = 1_000_000L;
   private static final long MAX_WRITE_NANOS = 1_000 * MILLI;
   private static final long ELECTION_NANOS = 1_500 * MILLI;
-  private static final long RELAY_DETECTION_NANOS = 3_000 * MILLI;
+  private static final long RELAY_DETECTION_NANOS = 2_000 * MILLI;
 
   /** Outlasts a relay's period, after which the client tries the leader again. */
   private static final long UNREACHABLE_NANOS = 15_000 * MILLI;

@@ -29,8 +29,11 @@ import org.slf4j.LoggerFactory;
 final class LeaderRelay {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderRelay.class);
 
-  /** Longer than the search for a new leader, and than the reply of a busy one. */
-  static final long DETECTION_NANOS = 2_000_000_000L;
+  /**
+   * Longer than the reply of a busy leader. A primary must reach its storage again well within
+   * failover.timeout, or its clients also wait for a failover and for the successor's detection.
+   */
+  static final long DETECTION_NANOS = 1_000_000_000L;
 
   /** Applies after a period. It is below the time for which a client waits for the leader. */
   static final long RENEWAL_NANOS = 200_000_000L;
