@@ -119,6 +119,7 @@ public final class SimLoop implements EventLoop {
   /** Drops all current and future tasks. */
   public void kill() {
     dead = true;
+    scheduler.dropObsoleteEvents();
   }
 
   /** Suspends the loop for the given time. */

@@ -107,6 +107,11 @@ public final class SimScheduler {
     return event;
   }
 
+  /** Distant timers would otherwise keep the memory of their crashed nodes. */
+  void dropObsoleteEvents() {
+    queue.removeIf(event -> event.loop().dead() || event.isCancelled());
+  }
+
   void postpone(SimEvent event, long untilNanos) {
     queue.add(event.at(untilNanos));
   }

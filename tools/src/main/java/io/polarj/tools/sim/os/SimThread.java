@@ -56,6 +56,9 @@ final class SimThread {
     } catch (Throwable e) {
       os.fail("the thread " + thread().getName() + " died", e);
     }
+    if (alarm != null) {
+      alarm.cancel();
+    }
     coroutine.exit();
     os.ended(this);
   }
