@@ -1,11 +1,11 @@
 package io.polarj.engine.kernel;
 
-import io.polarj.engine.error.EngineException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.LogicalType;

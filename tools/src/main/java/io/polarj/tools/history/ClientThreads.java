@@ -101,6 +101,11 @@ public final class ClientThreads implements AutoCloseable {
     return some.stream().filter(client -> !client.progress().succeededAfter(sinceNanos)).toList();
   }
 
+  /** Ends the client's current think time. */
+  public void hurry(Client client) {
+    LockSupport.unpark(threads.get(clients.indexOf(client)));
+  }
+
   /** Returns when no operation runs. The connections stay open. */
   public void suspend() {
     suspended = true;

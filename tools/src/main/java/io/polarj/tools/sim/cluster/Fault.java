@@ -1,12 +1,12 @@
 package io.polarj.tools.sim.cluster;
 
-import java.util.Collections;
-import java.util.Arrays;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.tools.sim.cluster.Host.Role;
 import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimProcess;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

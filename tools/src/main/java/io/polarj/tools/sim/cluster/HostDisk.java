@@ -84,8 +84,7 @@ final class HostDisk {
 
     @Override
     public HostSpace hostSpace() {
-      return new HostSpace(
-          "the host", allocatedSectors * SECTOR, full ? 0 : 4 * BYTES);
+      return new HostSpace("the host", allocatedSectors * SECTOR, full ? 0 : 4 * BYTES);
     }
 
     @Override

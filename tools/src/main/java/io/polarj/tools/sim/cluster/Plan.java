@@ -40,7 +40,7 @@ public record Plan(long seed, int rounds, List<Fault> faults, Mutant mutant) {
   }
 
   public Rules rules() {
-    return Substitutes.RULES.and(mutant.redirects());
+    return Substitutes.RULES.and(FlushWatch.REDIRECTS).and(mutant.redirects());
   }
 
   List<Fault> faultsOrAll() {

@@ -39,7 +39,7 @@ public final class Scenario {
   /** After a repair, all nodes and clients must work again within this time. */
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
 
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration POLL = Duration.ofMillis(20);
   private static final int ROUNDS_PER_CHECK = 50;
 
   /** Most faults come from this list, since failovers are the subject. */
@@ -112,7 +112,9 @@ public final class Scenario {
   /** In one round of three, further faults hit the failover or the recovery from the first. */
   private void round(Workload workload) {
     LOG.info("round {}", round);
-    Waits.pause(upTo(Duration.ofMillis(500)));
+    pause(Duration.ofMillis(500), 4);
+    workload.burst(random);
+    pause(Duration.ofMillis(10), 4);
     workload.probes().forEach(client -> client.progress().restart(System.nanoTime()));
     int failovers = cluster.failovers();
     Host victim = random.chance(0.8) ? cluster.primary().orElseGet(this::anyHost) : anyHost();
@@ -121,7 +123,7 @@ public final class Scenario {
     inject(first, victim, duration);
     boolean alone = true;
     for (; random.chance(0.3); alone = false) {
-      Waits.pause(upTo(Duration.ofSeconds(3)).dividedBy(1L << random.nextInt(8)));
+      pause(Duration.ofSeconds(3), 10);
       if (random.chance(0.3)) {
         repair();
       }
@@ -130,7 +132,7 @@ public final class Scenario {
     if (first.isOneWayPartition()) {
       Waits.pause(duration);
     } else if (await(duration, () -> cluster.failovers() > failovers)) {
-      Waits.pause(upTo(Duration.ofMillis(500)));
+      pause(Duration.ofMillis(500), 6);
     }
     List<Client> bystanders =
         alone && first.isOneWayPartition() ? bystanders(workload, first, victim) : List.of();
@@ -213,6 +215,11 @@ public final class Scenario {
 
   private Host anyHost() {
     return cluster.hosts().get(random.nextInt(cluster.hosts().size()));
+  }
+
+  /** Pauses for up to the limit, after halving it fewer than {@code halvings} times. */
+  private void pause(Duration limit, int halvings) {
+    LockSupport.parkNanos(upTo(limit).toNanos() >> random.nextInt(halvings));
   }
 
   private Duration upTo(Duration limit) {

@@ -59,6 +59,11 @@ final class Workload {
     return threads.all();
   }
 
+  /** Makes most clients begin an operation now, so that a fault meets them in the middle of one. */
+  void burst(RandomStream random) {
+    all().stream().filter(_ -> random.chance(0.6)).forEach(threads::hurry);
+  }
+
   long commits() {
     return lists.commits();
   }

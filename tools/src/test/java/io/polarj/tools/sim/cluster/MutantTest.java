@@ -11,6 +11,7 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,8 +21,17 @@ class MutantTest {
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void eachMutantChangesACallThatExists(Mutant mutant) throws IOException {
-    assertThat(mutant.redirects()).isNotEmpty();
-    for (Redirect redirect : mutant.redirects()) {
+    requireExistingCalls(mutant.redirects());
+  }
+
+  @Test
+  void theWatchOnFlushesObservesCallsThatExist() throws IOException {
+    requireExistingCalls(FlushWatch.REDIRECTS);
+  }
+
+  private static void requireExistingCalls(List<Redirect> redirects) throws IOException {
+    assertThat(redirects).isNotEmpty();
+    for (Redirect redirect : redirects) {
       assertThat(membersUsedBy(redirect.callers()))
           .contains(redirect.owner() + "." + redirect.method());
     }
