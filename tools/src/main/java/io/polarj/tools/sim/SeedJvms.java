@@ -36,7 +36,6 @@ final class SeedJvms {
           "-XX:MetaspaceSize=256m",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
-          "-XX:TieredStopAtLevel=1",
           "-XX:ReservedCodeCacheSize=200m",
           "-XX:-OmitStackTraceInFastThrow",
           "--enable-native-access=ALL-UNNAMED",
@@ -50,6 +49,13 @@ final class SeedJvms {
           "-Dio.netty.allocator.type=unpooled",
           "-Dio.netty.jfr.enabled=false",
           "-Dio.netty.leakDetection.level=disabled");
+
+  /** The optimizing compiler needs over a minute, and then halves the time of a round. */
+  private static final int ROUNDS_FOR_OPTIMIZING = 300;
+
+  private static final List<String> OPTIMIZING =
+      List.of("-XX:FreqInlineSize=170", "-XX:InlineSmallCode=1000");
+  private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1");
 
   private final Path directory;
   private final Path classes;
@@ -70,7 +76,8 @@ final class SeedJvms {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    Stream.of(OPTIONS, SimOs.JVM_OPTIONS, patchOptions).forEach(command::addAll);
+    List<String> compiler = plan.rounds() < ROUNDS_FOR_OPTIMIZING ? QUICK_START : OPTIMIZING;
+    Stream.of(OPTIONS, compiler, SimOs.JVM_OPTIONS, patchOptions).forEach(command::addAll);
     command.addAll(List.of("-cp", classPath(), SeedMain.class.getName(), program.getName()));
     command.addAll(List.of(plan.encode(), classes.toString(), String.valueOf(debug)));
     Path own = Files.createTempDirectory(directory, "run");

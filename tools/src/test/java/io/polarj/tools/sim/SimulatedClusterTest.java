@@ -74,27 +74,26 @@ class SimulatedClusterTest {
         .isEqualTo("FAILED code has escaped from the simulation: an event does not end");
   }
 
-  /** Any change of the code gives a seed a new run, so only the nightly test demands a pass. */
   @Test
-  void theReplayOfAClusterIsTheSameRun() throws Exception {
-    Plan plan = plan(1, 2, Fault.KILL_NODE, Fault.SWITCHOVER);
-    Verdict verdict = jvms.run(Simulation.class, plan, false, _ -> {});
-    assertThat(verdict.figure("rounds")).as("%s", verdict).isPositive();
-    assertThat(verdict.line()).doesNotContain("escaped");
+  void aClusterSurvivesFaultsAndItsReplayIsTheSameRun() throws Exception {
+    Plan plan = plan(1, 12);
+    Verdict verdict = run(Simulation.class, plan);
+    assertThat(verdict.figure("rounds")).isEqualTo(12);
     assertThat(jvms.run(Simulation.class, plan, true, _ -> {})).isEqualTo(verdict);
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4})
+  @ValueSource(longs = {2, 3, 4, 5})
   @Tag("nightly")
   void aClusterSurvivesAllFaults(long seed) throws Exception {
-    assertThat(run(Simulation.class, plan(seed, 25)).figure("failovers")).isPositive();
+    assertThat(run(Simulation.class, plan(seed, 250)).figure("failovers")).isPositive();
   }
 
   @ParameterizedTest
   @CsvSource({
     "NO_DURABILITY_WAIT, DROP_OUTGOING, 3",
     "NO_LEASE_WAIT, ISOLATE_NODE, 10",
+    "NO_FLUSH_BOUND, ISOLATE_NODE, 3",
     "EARLY_PURGE, DROP_LINK, 3"
   })
   @Tag("nightly")

@@ -39,6 +39,9 @@ public final class Scenario {
   /** After a repair, all nodes and clients must work again within this time. */
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
 
+  /** A failover takes 4 s by default. The rest covers think times and reconnecting. */
+  private static final Duration PARTITION_PAUSE_LIMIT = Duration.ofSeconds(6);
+
   private static final Duration POLL = Duration.ofMillis(20);
   private static final int ROUNDS_PER_CHECK = 50;
 
@@ -193,6 +196,9 @@ public final class Scenario {
   private void recordPause(Client client) {
     Duration pause = client.progress().longestPause(System.nanoTime());
     LOG.info("{} paused for {} ms", client, pause.toMillis());
+    require(
+        pause.compareTo(PARTITION_PAUSE_LIMIT) <= 0,
+        "%s paused for %d ms under a one-way partition".formatted(client, pause.toMillis()));
     partitionPause = pause.compareTo(partitionPause) > 0 ? pause : partitionPause;
   }
 
