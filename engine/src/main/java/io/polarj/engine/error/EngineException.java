@@ -237,7 +237,10 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
-  /** Storage has failed, and the engine no longer accepts writes. */
+  /**
+   * Storage has failed, and the engine no longer accepts writes. One without a cause means that the
+   * engine or the connection was stopped on purpose.
+   */
   public static final class StorageFailure extends EngineException {
     private static final long serialVersionUID = 1L;
 

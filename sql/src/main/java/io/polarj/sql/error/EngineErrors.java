@@ -88,6 +88,12 @@ public final class EngineErrors {
               "This node has lost access to the volume, and the outcome of the transaction is"
                   + " unknown. Reconnect to reach the new primary.",
               e);
+      case EngineException.StorageFailure stopped when stopped.getCause() == null ->
+          new SqlException(
+              SqlError.SERVER_SHUTDOWN,
+              "08S01",
+              "This node cannot finish the request: " + stopped.getMessage() + ". Reconnect.",
+              e);
       case EngineException.StorageFailure failure ->
           new SqlException(SqlError.INTERNAL, "Storage failure: " + failure.getMessage(), e);
       case EngineException.ColdStoreFailure failure ->

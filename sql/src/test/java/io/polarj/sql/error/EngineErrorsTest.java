@@ -21,6 +21,16 @@ final class EngineErrorsTest {
   }
 
   @Test
+  void aStatementThatMeetsAStoppingEngineGetsAConnectionErrorAndNoInternalOne() {
+    SqlException error =
+        EngineErrors.translated(
+            new EngineException.StorageFailure("the engine has stopped", null), "t", "");
+    assertThat(error.error().code()).isEqualTo(1053);
+    assertThat(error.sqlState()).isEqualTo("08S01");
+    assertThat(error).hasMessageContaining("the engine has stopped");
+  }
+
+  @Test
   void fullVolumeIsReportedAsDiskFullOtherwise() {
     assertThat(EngineErrors.translated(full, "", "").error().code()).isEqualTo(1021);
   }
