@@ -1,5 +1,7 @@
 package io.polarj.tools.history;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.polarj.server.config.StartException;
 import io.polarj.tools.support.Waits;
 import java.sql.Connection;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ClientThreads implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientThreads.class);
   private static final Duration MIN_RECONNECT_DELAY = Duration.ofMillis(20);
 
   public interface Operation {
@@ -70,6 +73,7 @@ public final class ClientThreads implements AutoCloseable {
       } catch (SQLException e) {
         String error = e.getErrorCode() > 0 ? "error " + e.getErrorCode() : "connection lost";
         errors.merge(client.label() + ": " + error, 1L, Long::sum);
+        LOG.debug("{} failed", client, e);
         LockSupport.parkNanos(Math.max(MIN_RECONNECT_DELAY.toNanos(), thinkTime.toNanos()));
       }
     }

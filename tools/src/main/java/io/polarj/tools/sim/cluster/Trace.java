@@ -1,5 +1,7 @@
 package io.polarj.tools.sim.cluster;
 
+import io.polarj.sql.error.SqlError;
+import java.sql.SQLException;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -54,6 +56,11 @@ final class Trace extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
   }
 
+  private static boolean isInternalError(Throwable error) {
+    return error instanceof SQLException answer
+        && answer.getErrorCode() == SqlError.INTERNAL.code();
+  }
+
   /** PolarJ survives most of its own bugs, by failing a task, a statement or a term. */
   private static boolean isBug(@Nullable Throwable error) {
     return switch (error) {
@@ -65,7 +72,7 @@ final class Trace extends UnsynchronizedAppenderBase<ILoggingEvent> {
           ConcurrentModificationException _,
           EngineException.Corruption _ ->
           true;
-      default -> isViolation(error) || isBug(error.getCause());
+      default -> isViolation(error) || isInternalError(error) || isBug(error.getCause());
     };
   }
 

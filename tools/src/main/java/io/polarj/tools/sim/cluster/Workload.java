@@ -14,7 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /** The JDBC clients of all proxies. */
 @NullMarked
 final class Workload {
-  private static final String INTERNAL_ERROR = "error 1815";
   private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
   private static final Duration DDL_PAUSE = Duration.ofSeconds(4);
 
@@ -76,9 +75,6 @@ final class Workload {
   void suspendAndCheck() {
     threads.suspend();
     lists.check();
-    if (errors().keySet().stream().anyMatch(error -> error.endsWith(INTERNAL_ERROR))) {
-      throw new AssertionError("clients got internal errors: " + errors());
-    }
     ledgers.forEach(ledger -> firstPort.retry(statement -> ledger.checksum(statement, "")));
   }
 
