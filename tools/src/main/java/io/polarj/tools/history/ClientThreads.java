@@ -1,7 +1,5 @@
 package io.polarj.tools.history;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.polarj.server.config.StartException;
 import io.polarj.tools.support.Waits;
 import java.sql.Connection;
@@ -16,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * JDBC clients that each repeat an operation on a thread of their own, and reconnect after errors.

@@ -1,7 +1,5 @@
 package io.polarj.tools.sim.cluster;
 
-import io.polarj.sql.error.SqlError;
-import java.sql.SQLException;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -10,8 +8,10 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.Invariant;
+import io.polarj.sql.error.SqlError;
 import io.polarj.tools.sim.hooks.Hooks;
 import io.polarj.tools.sim.os.SimOs;
+import java.sql.SQLException;
 import java.util.ConcurrentModificationException;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
