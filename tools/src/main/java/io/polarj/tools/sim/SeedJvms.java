@@ -26,7 +26,7 @@ final class SeedJvms {
   /** The sizes that PolarJ derives from its machine are the same everywhere. */
   private static final List<String> OPTIONS =
       List.of(
-          "-Xmx6g",
+          "-Xmx2g",
           "-Xmn256m",
           "-Xms768m",
           "-Xss16m",
