@@ -1,13 +1,10 @@
 package io.polarj.tools.sim;
 
-import io.polarj.platform.disk.Directories;
 import io.polarj.tools.sim.cluster.Fault;
 import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,8 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code polarj sim database}. Its exit codes are those of {@code polarj sim}. */
 @Command(
@@ -33,6 +34,9 @@ public final class DatabaseCommand {
 
   /** The options that decide a run. */
   static final class PlanOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     @Option(names = "--seed", paramLabel = "N", description = "The seed, or the first one.")
     private long seed = 1;
 
@@ -43,14 +47,28 @@ public final class DatabaseCommand {
         names = "--faults",
         split = ",",
         paramLabel = "FAULT",
-        description = "Only these faults, from: ${COMPLETION-CANDIDATES}.")
+        showDefaultValue = Visibility.NEVER,
+        description = "Only these faults, from: ${COMPLETION-CANDIDATES}. Default: all.")
     private List<Fault> faults = new ArrayList<>();
 
     @Option(
         names = "--mutant",
         paramLabel = "NAME",
-        description = "A bug to plant, from: ${COMPLETION-CANDIDATES}.")
+        description = "A bug to inject, from: ${COMPLETION-CANDIDATES}.")
     private Mutant mutant = Mutant.NONE;
+
+    void validate() {
+      requirePositive("--rounds", rounds);
+      if (faults.isEmpty() && command.commandLine().getParseResult().hasMatchedOption("--faults")) {
+        throw new ParameterException(command.commandLine(), "--faults must name a fault");
+      }
+    }
+
+    void requirePositive(String option, int value) {
+      if (value < 1) {
+        throw new ParameterException(command.commandLine(), option + " must be at least 1");
+      }
+    }
 
     Plan plan(int offset) {
       return new Plan(seed + offset, rounds, faults, mutant);
@@ -76,7 +94,12 @@ public final class DatabaseCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
-      return inTemporaryDirectory(this::runAll);
+      options.validate();
+      options.requirePositive("--seeds", seeds);
+      options.requirePositive("--threads", threads);
+      try (SeedJvms jvms = new SeedJvms()) {
+        return runAll(jvms);
+      }
     }
 
     private int runAll(SeedJvms jvms) throws InterruptedException, ExecutionException {
@@ -97,8 +120,8 @@ public final class DatabaseCommand {
       }
       double minutes = (System.nanoTime() - start) / 60e9;
       System.out.printf(
-          "%d seeds, %d failovers, %.1f failovers per minute%n",
-          seeds, failovers, failovers / minutes);
+          "seeds: %d%s, failovers: %d, failovers per minute: %.1f%n",
+          seeds, twice ? " (each run twice)" : "", failovers, failovers / minutes);
       return status;
     }
 
@@ -133,25 +156,12 @@ public final class DatabaseCommand {
     private boolean debug;
 
     @Override
-    public Integer call() throws IOException, InterruptedException, ExecutionException {
-      return inTemporaryDirectory(jvms ->
-          jvms.run(Simulation.class, options.plan(0), debug, System.out::println).passed()
-              ? 0
-              : FAILED);
-    }
-  }
-
-  private interface Work {
-    int run(SeedJvms jvms) throws IOException, InterruptedException, ExecutionException;
-  }
-
-  private static int inTemporaryDirectory(Work work)
-      throws IOException, InterruptedException, ExecutionException {
-    Path directory = Files.createTempDirectory("polarj-sim");
-    try {
-      return work.run(new SeedJvms(directory));
-    } finally {
-      Directories.delete(directory);
+    public Integer call() throws IOException, InterruptedException {
+      options.validate();
+      try (SeedJvms jvms = new SeedJvms()) {
+        Verdict verdict = jvms.run(Simulation.class, options.plan(0), debug, System.out::println);
+        return verdict.passed() ? 0 : FAILED;
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.tools.sim;
 
 import io.polarj.platform.disk.Directories;
+import io.polarj.server.config.StartException;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
 import io.polarj.tools.sim.os.SimOs;
@@ -8,10 +9,13 @@ import io.polarj.tools.sim.rewrite.JdkPatch;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,10 +23,11 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs each seed in a new JVM, because static fields would carry one run's state into the next. The
- * JVMs share a directory with the rewritten classes. Thread-safe.
+ * JVMs share a temporary directory with the rewritten classes. Closing, or a signal, ends the JVMs
+ * and deletes it. Thread-safe.
  */
 @NullMarked
-final class SeedJvms {
+final class SeedJvms implements AutoCloseable {
   /** The sizes that PolarJ derives from its machine are the same everywhere. */
   private static final List<String> OPTIONS =
       List.of(
@@ -57,13 +62,24 @@ final class SeedJvms {
       List.of("-XX:FreqInlineSize=170", "-XX:InlineSmallCode=1000");
   private static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1");
 
+  private static final long NEEDED_MIB = 200;
+
+  private final Set<Process> running = new HashSet<>();
   private final Path directory;
   private final Path classes;
   private final List<String> patchOptions;
+  private boolean closed;
 
-  SeedJvms(Path directory) throws IOException {
-    this.directory = directory.toAbsolutePath();
-    classes = Files.createDirectories(this.directory.resolve("classes"));
+  SeedJvms() throws IOException {
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+    if (Files.getFileStore(temporary).getUsableSpace() < NEEDED_MIB << 20) {
+      throw new StartException(
+          "the simulation needs %d MiB in %s; free space there, or set java.io.tmpdir in POLARJ_JAVA_OPTS"
+              .formatted(NEEDED_MIB, temporary));
+    }
+    directory = Files.createTempDirectory(temporary, "polarj-sim");
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close, "seed-cleanup"));
+    classes = Files.createDirectories(directory.resolve("classes"));
     patchOptions = JdkPatch.write(directory.resolve("java.base"));
   }
 
@@ -80,19 +96,47 @@ final class SeedJvms {
     Stream.of(OPTIONS, compiler, SimOs.JVM_OPTIONS, patchOptions).forEach(command::addAll);
     command.addAll(List.of("-cp", classPath(), SeedMain.class.getName(), program.getName()));
     command.addAll(List.of(plan.encode(), classes.toString(), String.valueOf(debug)));
-    Path own = Files.createTempDirectory(directory, "run");
-    Process jvm =
-        new ProcessBuilder(command).directory(own.toFile()).redirectErrorStream(true).start();
+    Process jvm = start(command);
     try (BufferedReader output = jvm.inputReader()) {
       String last = "";
-      for (String line; (line = output.readLine()) != null; last = line) {
+      for (String line; (line = output.readLine()) != null; ) {
         trace.accept(line);
+        last = line.startsWith("\t") ? last : line; // Of a stack trace, the root cause counts.
       }
       int status = jvm.waitFor();
       return new Verdict(status == 0 ? last : "FAILED with exit status " + status + ": " + last);
     } finally {
-      jvm.destroyForcibly().waitFor();
-      Directories.delete(own);
+      end(jvm);
+    }
+  }
+
+  private synchronized Process start(List<String> command) throws IOException {
+    if (closed) {
+      throw new StartException("the simulation was stopped");
+    }
+    Path own = Files.createTempDirectory(directory, "run");
+    Process jvm =
+        new ProcessBuilder(command).directory(own.toFile()).redirectErrorStream(true).start();
+    running.add(jvm);
+    return jvm;
+  }
+
+  private synchronized void end(Process jvm) {
+    jvm.destroyForcibly().onExit().join();
+    running.remove(jvm);
+  }
+
+  @Override
+  public synchronized void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    List.copyOf(running).forEach(this::end);
+    try {
+      Directories.delete(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot delete " + directory, e);
     }
   }
 

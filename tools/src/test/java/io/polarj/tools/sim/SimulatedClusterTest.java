@@ -7,17 +7,19 @@ import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 @NullMarked
 @Tag("heavy")
@@ -26,8 +28,23 @@ class SimulatedClusterTest {
   private static SeedJvms jvms;
 
   @BeforeAll
-  static void patchTheJdk(@TempDir Path directory) throws IOException {
-    jvms = new SeedJvms(directory);
+  static void patchTheJdk() throws IOException {
+    jvms = new SeedJvms();
+  }
+
+  @AfterAll
+  static void deleteTheClasses() {
+    jvms.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"run --seeds 0", "run --threads 0", "run --faults=,", "replay --rounds -1"})
+  void anOptionOutOfRangeIsAUsageError(String arguments) {
+    StringWriter message = new StringWriter();
+    CommandLine command = new CommandLine(new DatabaseCommand()).setErr(new PrintWriter(message));
+    assertThat(command.execute(arguments.split(" "))).isEqualTo(CommandLine.ExitCode.USAGE);
+    assertThat(message.toString()).startsWith(arguments.split("[ =]", -1)[1] + " must");
   }
 
   private static Plan plan(long seed, int rounds, Fault... faults) {

@@ -1,6 +1,7 @@
 package io.polarj.tools.sim.cluster;
 
 import io.polarj.platform.random.RandomStream;
+import io.polarj.server.config.StartException;
 import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimOs;
 import io.polarj.tools.sim.os.Tcp;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs one {@link Scenario} among rewritten classes, and prints its trace. */
 @NullMarked
 public final class Simulation {
+  /** The trace has the whole reason. */
+  private static final int MAX_REASON = 300;
+
   private final Plan plan;
   private final SimOs os;
   private final Tcp tcp;
@@ -30,13 +34,7 @@ public final class Simulation {
   private String run(boolean debug) {
     Trace.install(os, debug);
     Machine clients = tcp.attach(new Machine(os, "clients", "127.0.0.10"));
-    Optional<SimOs.Failure> failure =
-        os.run(
-            clients.start("operator"),
-            () -> {
-              scenario = new Scenario(os, tcp, plan);
-              scenario.run();
-            });
+    Optional<SimOs.Failure> failure = os.run(clients.start("operator"), this::runScenario);
     String figures =
         "hash=%016x events=%d virtual=%ds %s"
             .formatted(
@@ -50,6 +48,17 @@ public final class Simulation {
     System.out.println("Threads at the failure:");
     os.dumpThreads(System.out::println);
     failure.get().cause().ifPresent(error -> error.printStackTrace(System.out));
-    return "FAILED " + figures + " " + failure.get();
+    String reason = failure.get().toString();
+    System.out.println(reason);
+    return "FAILED " + figures + " " + reason.substring(0, Math.min(reason.length(), MAX_REASON));
+  }
+
+  private void runScenario() {
+    try {
+      scenario = new Scenario(os, tcp, plan);
+      scenario.run();
+    } catch (AssertionError | StartException e) {
+      os.fail("a check failed: " + e.getMessage(), null);
+    }
   }
 }
