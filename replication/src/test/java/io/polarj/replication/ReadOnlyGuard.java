@@ -40,7 +40,7 @@ final class ReadOnlyGuard implements FileSystem {
 
   @Override
   public PolarFile open(String path, Set<OpenMode> modes) throws IOException {
-    if (!modes.equals(Set.of(OpenMode.READ))) {
+    if (!Set.of(OpenMode.READ, OpenMode.AS_OF_REFRESH).containsAll(modes)) {
       throw refused("open " + path + " with " + modes);
     }
     return new GuardedFile(inner.open(path, modes));
