@@ -81,6 +81,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   private final Listener listener;
   private final AppliedLsn applied = new AppliedLsn();
   private final BackgroundThread thread;
+  private final RedoRelease releases = new RedoRelease();
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition work = lock.newCondition();
@@ -121,6 +122,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
   }
 
   void start() {
+    releases.start();
     thread.start();
   }
 
@@ -279,8 +281,8 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
         adopt(next.attachment);
       }
       if (next.releaseLsn > releasedLsn) {
-        instance.engine().releaseTo(next.releaseLsn);
         releasedLsn = Math.min(next.releaseLsn, applied.lsn());
+        releases.request(instance, releasedLsn);
       }
       apply(next.targetLsn);
     } catch (Throwable e) { // Even an Error: a new attachment discards all of the replica's state.
@@ -444,6 +446,7 @@ final class ReplicaApplier implements ReplicaPosition, LinkEvents, AutoCloseable
       lock.unlock();
     }
     thread.close();
+    releases.close();
     retire();
   }
 }
