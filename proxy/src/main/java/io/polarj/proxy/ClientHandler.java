@@ -68,10 +68,14 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
       LongSupplier connectionIds,
       MemoryPool memory) {}
 
+  /** What the clients of one event loop share. */
+  record SharedLoop(CommitPositions positions, SpareLinks spares) {}
+
   private final Channel client;
   private final Shared shared;
   private final ClientThread thread;
   private final CommitPositions positions;
+  private final SpareLinks spares;
   private final List<Link> links = new ArrayList<>();
   private final CompletableFuture<Void> clientClosed = new CompletableFuture<>();
   private final AtomicBoolean tickPending = new AtomicBoolean();
@@ -84,11 +88,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private volatile boolean idle;
 
   /**
-   * A client has either its own {@code thread}, or the {@code positions} of a shared loop, which
-   * reaches all nodes through sockets. The other is null.
+   * A client has either its own {@code thread}, or a shared {@code loop}, which reaches all nodes
+   * through sockets. The other is null.
    */
-  ClientHandler(Channel client, Shared shared, ClientThread thread, CommitPositions positions) {
-    this.positions = positions;
+  ClientHandler(Channel client, Shared shared, ClientThread thread, SharedLoop loop) {
+    positions = loop == null ? null : loop.positions();
+    spares = loop == null ? null : loop.spares();
     this.client = client;
     this.shared = shared;
     this.thread = thread;
@@ -241,12 +246,14 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
             .filter(_ -> thread != null)
             .<Link>map(server -> new LocalLink(server, thread, this))
             .orElseGet(() ->
-                new SocketLink(
-                    shared.sockets(),
-                    client.eventLoop(),
-                    node,
-                    this::receivedFromSocket,
-                    this::closed)));
+                spares != null && backend.remote()
+                    ? spares.connect(node, this::receivedFromSocket, this::closed)
+                    : new SocketLink(
+                        shared.sockets(),
+                        client.eventLoop(),
+                        node,
+                        this::receivedFromSocket,
+                        this::closed)));
     return links.getLast();
   }
 

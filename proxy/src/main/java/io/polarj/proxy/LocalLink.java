@@ -174,6 +174,7 @@ final class LocalLink implements SessionIo.Link {
               command.discard(),
               command.aside(),
               command.declineReport(),
+              command.restricted(),
               command.changes(),
               command.latestCommit());
       case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice());

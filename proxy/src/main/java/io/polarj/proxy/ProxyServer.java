@@ -13,8 +13,10 @@ import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Listeners;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
+import io.polarj.proxy.routing.Locality;
 import io.polarj.sql.memory.MemoryPool;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -55,7 +57,7 @@ public final class ProxyServer implements AutoCloseable {
   private final Channel listener;
   private final Set<ClientHandler> clients = ConcurrentHashMap.newKeySet();
   private final Set<ClientThread> threads = ConcurrentHashMap.newKeySet();
-  private final Map<EventLoop, CommitPositions> positions = new ConcurrentHashMap<>();
+  private final Map<EventLoop, ClientHandler.SharedLoop> sharedLoops = new ConcurrentHashMap<>();
   private final AtomicLong tickRounds = new AtomicLong();
   private volatile boolean stopping;
 
@@ -71,13 +73,14 @@ public final class ProxyServer implements AutoCloseable {
       LocalNodes localNodes,
       SslContext tls,
       Duration primaryWait,
-      Set<String> reportReplicas) {
+      Set<String> reportReplicas,
+      Locality locality) {
     shared =
         new ClientHandler.Shared(
             sockets,
             localNodes,
             tls,
-            new Backends(primaryWait, reportReplicas),
+            new Backends(primaryWait, reportReplicas, locality),
             this::nextConnectionId,
             MemoryPool.ofProcess());
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
@@ -133,7 +136,7 @@ public final class ProxyServer implements AutoCloseable {
     client.config().setOption(ChannelOption.TCP_NODELAY, true);
     client.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     ClientHandler handler =
-        new ClientHandler(client, shared, thread, thread == null ? positionsOf(loop) : null);
+        new ClientHandler(client, shared, thread, thread == null ? stateOf(loop) : null);
     handler.start(loop);
     clients.add(handler);
     var _ = handler.clientClosed().thenRun(() -> clients.remove(handler));
@@ -143,20 +146,26 @@ public final class ProxyServer implements AutoCloseable {
     return handler;
   }
 
-  private CommitPositions positionsOf(EventLoop sharedLoop) {
-    return positions.computeIfAbsent(
+  private ClientHandler.SharedLoop stateOf(EventLoop sharedLoop) {
+    return sharedLoops.computeIfAbsent(
         sharedLoop,
         loop ->
-            new CommitPositions(
-                primary ->
-                    new SocketLink(
-                        shared.sockets(),
-                        loop,
-                        primary.member().replicationAddress(),
-                        positionsOf(loop)::received,
-                        positionsOf(loop)::linkClosed),
-                loop::execute,
-                SystemClock.INSTANCE));
+            new ClientHandler.SharedLoop(
+                new CommitPositions(
+                    primary -> connectForPositions(loop, primary),
+                    loop::execute,
+                    SystemClock.INSTANCE),
+                new SpareLinks(shared.sockets(), loop)));
+  }
+
+  private SocketLink connectForPositions(EventLoop loop, Backend primary) {
+    CommitPositions positions = stateOf(loop).positions();
+    return new SocketLink(
+        shared.sockets(),
+        loop,
+        primary.member().replicationAddress(),
+        positions::received,
+        positions::linkClosed);
   }
 
   private void serveOnOwnThread(Channel client) {

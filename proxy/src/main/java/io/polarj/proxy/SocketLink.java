@@ -24,7 +24,8 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
   private static final ConnectionFailures FAILURES =
       new ConnectionFailures("connect the proxy to a node");
 
-  private final BiConsumer<SocketLink, LinkFrame> received;
+  private BiConsumer<SocketLink, LinkFrame> received;
+  private Consumer<SocketLink> closed;
 
   /** Null if no socket could be opened. */
   private final @Nullable Channel channel;
@@ -39,11 +40,12 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
       BiConsumer<SocketLink, LinkFrame> received,
       Consumer<SocketLink> closed) {
     this.received = received;
+    this.closed = closed;
     channel = connect(sockets, loop, node);
     if (channel == null) {
-      loop.execute(() -> closed.accept(this));
+      loop.execute(() -> this.closed.accept(this));
     } else {
-      var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> closed.accept(this)));
+      var _ = channel.closeFuture().addListener(_ -> loop.execute(() -> this.closed.accept(this)));
     }
   }
 
@@ -65,6 +67,16 @@ final class SocketLink extends ChannelInboundHandlerAdapter implements SessionIo
       early = null;
       frames.forEach(this::send);
     }
+  }
+
+  /** Passes a link that has carried no frame to its user. */
+  void assign(BiConsumer<SocketLink, LinkFrame> newReceived, Consumer<SocketLink> newClosed) {
+    received = newReceived;
+    closed = newClosed;
+  }
+
+  boolean established() {
+    return early == null;
   }
 
   void reading(boolean value) {

@@ -27,6 +27,7 @@ public final class Backend {
 
   private final Member member;
   private final Role role;
+  private final boolean remote;
   private volatile Long failedAtNanos;
   private boolean wasCutOff;
   private long cutOffSinceNanos;
@@ -35,7 +36,11 @@ public final class Backend {
   /** The number of sessions that have a command running or a transaction open here. */
   final AtomicInteger load = new AtomicInteger();
 
-  Backend(Member member, Role role) {
+  /** The number of reads that this node is running for the proxy. */
+  final AtomicInteger reads = new AtomicInteger();
+
+  Backend(Member member, Role role, boolean remote) {
+    this.remote = remote;
     this.member = member;
     this.role = role;
   }
@@ -46,6 +51,11 @@ public final class Backend {
 
   public boolean primary() {
     return role == Role.PRIMARY;
+  }
+
+  /** Whether the node runs on another host than the proxy. */
+  public boolean remote() {
+    return remote;
   }
 
   Role role() {

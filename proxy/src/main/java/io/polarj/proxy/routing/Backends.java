@@ -25,6 +25,7 @@ public final class Backends {
 
   private final long primaryWaitNanos;
   private final Set<String> reportReplicas;
+  private final Locality locality;
   private final LongAdder primaryCommands = new LongAdder();
   private final LongAdder replicaCommands = new LongAdder();
   private final LongAdder reports = new LongAdder();
@@ -35,7 +36,8 @@ public final class Backends {
   private volatile List<Backend> replicas = List.of();
 
   /** {@code reportReplicas} names the nodes that serve reports whenever they are replicas. */
-  public Backends(Duration primaryWait, Set<String> reportReplicas) {
+  public Backends(Duration primaryWait, Set<String> reportReplicas, Locality locality) {
+    this.locality = locality;
     primaryWaitNanos = primaryWait.toNanos();
     this.reportReplicas = Set.copyOf(reportReplicas);
   }
@@ -61,13 +63,16 @@ public final class Backends {
         primary.state = State.GONE;
       }
       appointment = next;
-      primary =
-          view.topology().primary().map(member -> new Backend(member, Role.PRIMARY)).orElse(null);
+      primary = view.topology().primary().map(member -> backend(member, Role.PRIMARY)).orElse(null);
     }
     if (primary != null) {
       primary.state = view.servingPrimary().isPresent() ? State.SERVING : State.PAUSED;
     }
     updateReplicas(view, nowNanos);
+  }
+
+  private Backend backend(Member member, Role role) {
+    return new Backend(member, role, locality.isRemote(member));
   }
 
   private void updateReplicas(TopologyView view, long nowNanos) {
@@ -86,7 +91,7 @@ public final class Backends {
       if (replicaState(view, member) == State.SERVING
           && next.stream().noneMatch(known -> known.member().name().equals(member.name()))) {
         boolean forReports = reportReplicas.contains(member.name());
-        next.add(new Backend(member, forReports ? Role.REPORT_REPLICA : Role.REPLICA));
+        next.add(backend(member, forReports ? Role.REPORT_REPLICA : Role.REPLICA));
         next.getLast().state = State.SERVING;
       }
     }
@@ -117,9 +122,16 @@ public final class Backends {
     return current.available(nowNanos) || (stale && !current.backsOff(nowNanos)) ? current : null;
   }
 
+  /** Whether a read on that node saves a round trip between hosts, and would not queue there. */
+  boolean isNearAndFree(Backend backend, long nowNanos) {
+    return !backend.remote()
+        && backend.reads.get() < locality.busyReads()
+        && backend.available(nowNanos);
+  }
+
   /**
-   * The available replica of that role with the least load, or null. {@code turn} decides among
-   * equals.
+   * The available replica of that role on this host unless it is busy, else the one with the least
+   * load, or null. {@code turn} decides among equals.
    */
   Backend replica(Role role, List<Backend> excluded, long turn, long nowNanos) {
     List<Backend> current = replicas;
@@ -128,6 +140,9 @@ public final class Backends {
       Backend replica = current.get(Math.floorMod(turn + i, current.size()));
       boolean eligible =
           replica.role() == role && replica.available(nowNanos) && !excluded.contains(replica);
+      if (eligible && isNearAndFree(replica, nowNanos)) {
+        return replica;
+      }
       if (eligible && (best == null || replica.load.get() < best.load.get())) {
         best = replica;
       }
@@ -137,7 +152,7 @@ public final class Backends {
 
   void completed(Backend backend, boolean report) {
     (backend.primary() ? primaryCommands : replicaCommands).increment();
-    if (report) {
+    if (report && routesReports()) {
       (backend.role() == Role.REPORT_REPLICA ? reports : reportsElsewhere).increment();
     }
   }

@@ -3,8 +3,10 @@ package io.polarj.proxy.routing;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Position;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
@@ -15,25 +17,28 @@ import org.jspecify.annotations.Nullable;
  * position travels with each read, so its replica needs no round trip of its own, and its thread
  * there wakes only once.
  *
- * <p>A read uses only a request that was sent after it arrived (R8), so the reads that arrive
- * during one request share the next one. After any failure, reads get {@link Position#NONE}, and
- * their replicas ask the primary. Sans-I/O; confined to the loop.
+ * <p>A read uses only a request that was sent after it arrived (R8). Replies come in the order of
+ * the requests. A primary on another host gets several at a time, so that no read waits for two
+ * round trips. On the same host it gets one, which more reads then share. After any failure, reads
+ * get {@link Position#NONE}, and their replicas ask the primary. Sans-I/O; confined to the loop.
  */
 @NullMarked
 public final class CommitPositions {
   static final long TIMEOUT_NANOS = 300_000_000L;
   static final long BACKOFF_NANOS = 1_000_000_000L;
+  static final int MAX_REMOTE_IN_FLIGHT = 16;
+
+  private record Batch(List<Consumer<Position>> readers, long sentNanos) {}
 
   private record Connection(Backend primary, SessionIo.Link link) {}
 
   private final Function<Backend, SessionIo.Link> connect;
   private final Consumer<Runnable> loop;
   private final Clock clock;
-  private List<Consumer<Position>> inFlight = List.of();
+  private final Queue<Batch> inFlight = new ArrayDeque<>();
   private List<Consumer<Position>> next = new ArrayList<>();
   private @Nullable Backend newestPrimary;
   private @Nullable Connection connection;
-  private long sentNanos;
   private long retryNanos;
 
   /** {@code loop} runs a task after the commands that have already arrived. */
@@ -52,20 +57,27 @@ public final class CommitPositions {
     }
     newestPrimary = primary;
     next.add(reader);
-    if (next.size() == 1 && inFlight.isEmpty()) {
+    if (next.size() == 1 && maySend(primary)) {
       loop.accept(this::sendNext);
     }
     return true;
   }
 
+  private boolean maySend(Backend primary) {
+    return inFlight.isEmpty()
+        || (primary.remote()
+            && inFlight.size() < MAX_REMOTE_IN_FLIGHT
+            && connection != null
+            && connection.primary == primary);
+  }
+
   private void sendNext() {
     Backend primary = newestPrimary;
-    if (primary == null || next.isEmpty() || !inFlight.isEmpty()) {
+    if (primary == null || next.isEmpty() || !maySend(primary)) {
       return;
     }
-    inFlight = next;
+    inFlight.add(new Batch(next, clock.nanoTime()));
     next = new ArrayList<>();
-    sentNanos = clock.nanoTime();
     if (connection == null || connection.primary != primary) {
       disconnect();
       connection = new Connection(primary, connect.apply(primary));
@@ -77,11 +89,13 @@ public final class CommitPositions {
     if (!isCurrent(link)) {
       return;
     }
-    if (frame instanceof Position position && !position.equals(Position.NONE)) {
+    if (frame instanceof Position position
+        && !position.equals(Position.NONE)
+        && !inFlight.isEmpty()) {
       if (!next.isEmpty()) {
         loop.accept(this::sendNext);
       }
-      answer(position);
+      inFlight.remove().readers.forEach(reader -> reader.accept(position));
     } else {
       fail();
     }
@@ -99,7 +113,7 @@ public final class CommitPositions {
 
   /** Call several times per second while reads wait. */
   public void tick() {
-    if (!inFlight.isEmpty() && clock.nanoTime() - sentNanos > TIMEOUT_NANOS) {
+    if (!inFlight.isEmpty() && clock.nanoTime() - inFlight.element().sentNanos > TIMEOUT_NANOS) {
       fail();
     }
   }
@@ -112,16 +126,12 @@ public final class CommitPositions {
   private void fail() {
     disconnect();
     retryNanos = clock.nanoTime() + BACKOFF_NANOS;
-    next.addAll(0, inFlight);
-    inFlight = next;
+    List<Consumer<Position>> readers = new ArrayList<>();
+    inFlight.forEach(batch -> readers.addAll(batch.readers));
+    readers.addAll(next);
+    inFlight.clear();
     next = new ArrayList<>();
-    answer(Position.NONE);
-  }
-
-  private void answer(Position position) {
-    List<Consumer<Position>> readers = inFlight;
-    inFlight = List.of();
-    readers.forEach(reader -> reader.accept(position));
+    readers.forEach(reader -> reader.accept(Position.NONE));
   }
 
   private void disconnect() {

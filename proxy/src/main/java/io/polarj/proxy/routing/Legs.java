@@ -21,10 +21,14 @@ final class Legs {
     /** See {@link LinkFrame.Status#declinesReports}. */
     boolean declinesReports;
 
+    /** See {@link LinkFrame.Status#restrictsReads}. */
+    boolean restrictsReads;
+
     /** When the link was opened or last given a command. */
     long usedNanos;
 
     private boolean loaded;
+    private boolean reading;
 
     private Leg(Backend backend, SessionIo.Link link, SessionStore.Copy state) {
       this.backend = backend;
@@ -41,6 +45,14 @@ final class Legs {
       if (value != loaded) {
         backend.load.addAndGet(value ? 1 : -1);
         loaded = value;
+      }
+    }
+
+    /** Sets whether the backend is running a read of this session. */
+    void reading(boolean value) {
+      if (value != reading) {
+        backend.reads.addAndGet(value ? 1 : -1);
+        reading = value;
       }
     }
   }
@@ -102,6 +114,7 @@ final class Legs {
     leg.link.close();
     leg.state.close();
     leg.loaded(false);
+    leg.reading(false);
     open.remove(leg);
     if (leg == home) {
       home = null;

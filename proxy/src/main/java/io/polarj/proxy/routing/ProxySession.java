@@ -271,7 +271,7 @@ public final class ProxySession {
     if (packetWanted && !queue.isEmpty()) {
       packetWanted = false;
       Packet packet = queue.remove();
-      send(running, packet, false, false, ProxiedTls.describe(io.tls()), Position.NONE);
+      send(running, packet, false, false, false, ProxiedTls.describe(io.tls()), Position.NONE);
       packet.payload().release();
     }
   }
@@ -307,6 +307,8 @@ public final class ProxySession {
     }
     chosen = null;
     running = leg;
+    leg.reading(request.restricted || !leg.home());
+    request.triedOnPrimary |= request.restricted;
     leg.usedNanos = clock.nanoTime();
     // A leg that was chosen after the position arrived may lead to a node of release 0.4.
     Position latestCommit = leg.strict ? request.latestCommit : null;
@@ -315,12 +317,13 @@ public final class ProxySession {
         request.packet,
         holder != null && holder != leg,
         shouldDeclineReport(leg),
+        request.restricted,
         leg.state.catchUp(),
         Objects.requireNonNullElse(latestCommit, Position.NONE));
   }
 
   private boolean shouldDeclineReport(Leg leg) {
-    return backends.routesReports()
+    return (backends.routesReports() || request.restricted)
         && request.movableQuery
         && !request.report
         && leg.declinesReports
@@ -342,6 +345,7 @@ public final class ProxySession {
       Packet packet,
       boolean aside,
       boolean declineReport,
+      boolean restricted,
       List<StateChange> changes,
       Position latestCommit) {
     leg.link.send(
@@ -351,6 +355,7 @@ public final class ProxySession {
             packet.discard(),
             aside,
             declineReport,
+            restricted,
             changes,
             latestCommit));
   }
@@ -358,6 +363,7 @@ public final class ProxySession {
   /** Returns null if the request must wait for a primary. */
   private Leg choose() {
     request.movableQuery = false;
+    request.restricted = false;
     if (request.primaryOnly) {
       return home();
     }
@@ -369,12 +375,29 @@ public final class ProxySession {
       return home();
     }
     request.movableQuery = intent == Intent.READ;
-    Backend replica = chooseReplica();
+    request.restricted = readsOnNearPrimary();
+    Backend replica = request.restricted ? null : chooseReplica();
     if (replica == null) {
       return home();
     }
     Leg leg = legs.to(replica);
     return leg != null ? leg : open(replica, Purpose.OFFLOAD);
+  }
+
+  /**
+   * On the primary's host, a replica would cost a round trip. Transactions and reports still use
+   * one.
+   */
+  private boolean readsOnNearPrimary() {
+    Leg home = legs.home();
+    return request.movableQuery
+        && !request.report
+        && !request.triedOnPrimary
+        && status.autocommit()
+        && status.strict()
+        && home != null
+        && home.restrictsReads
+        && backends.isNearAndFree(home.backend, clock.nanoTime());
   }
 
   /** Returns null for the primary. */
@@ -434,6 +457,7 @@ public final class ProxySession {
   private void reported(Leg leg, Report report) {
     leg.strict = report.status().strict();
     leg.declinesReports = report.status().declinesReports();
+    leg.restrictsReads = report.status().restrictsReads();
     if (!leg.ready && status != null) {
       leg.ready = true; // The node only confirms the state that it was sent.
       failedBulkyOpens = 0;
@@ -506,7 +530,7 @@ public final class ProxySession {
       case UNAVAILABLE -> {
         leg.backend.failed(clock.nanoTime());
         if (leg.home() || holder != null) {
-          request.primaryOnly = true;
+          request.primaryOnly = !request.restricted;
         } else {
           request.failedOn(leg.backend);
         }
@@ -521,6 +545,9 @@ public final class ProxySession {
   }
 
   private void stopRunning() {
+    if (running != null) {
+      running.reading(false);
+    }
     running = null;
     packetWanted = false;
     sinceNanos = clock.nanoTime();
@@ -582,7 +609,8 @@ public final class ProxySession {
     if (request == null) {
       return !greeted;
     }
-    return !request.answered && (!leg.home() || request.intent(store).repeatable());
+    return !request.answered
+        && (!leg.home() || request.restricted || request.intent(store).repeatable());
   }
 
   /** Closes a leg. A request that it was given is routed again. */

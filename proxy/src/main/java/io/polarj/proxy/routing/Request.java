@@ -43,6 +43,15 @@ final class Request {
   /** Whether the command is a query that any node may run. Set when it is routed. */
   boolean movableQuery;
 
+  /** Whether the primary runs it under a replica's restrictions. Set when it is routed. */
+  boolean restricted;
+
+  /**
+   * Whether a primary has been sent the command as a restricted read. The next attempt needs a
+   * replica.
+   */
+  boolean triedOnPrimary;
+
   /** Whether a node has declined the command as expensive. No node is asked to do so again. */
   boolean report;
 

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /** Node {@code a} is appointed, and {@code b} follows it. Sessions move reads off a GONE node. */
 @NullMarked
 final class BackendsTest {
-  private final Backends backends = new Backends(Duration.ofSeconds(30), Set.of());
+  private final Backends backends =
+      new Backends(Duration.ofSeconds(30), Set.of(), Locality.ONE_HOST);
   private long nanos;
 
   /** Shows the same view at the start and the end of that time. */

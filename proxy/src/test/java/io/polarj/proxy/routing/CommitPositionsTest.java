@@ -26,7 +26,7 @@ final class CommitPositionsTest implements Clock {
   private long nanos;
   private long committed = 1;
   private int requests;
-  private Backend primary = newPrimary();
+  private Backend primary = newPrimary(false);
   private final CommitPositions positions = new CommitPositions(this::connect, loop::add, this);
 
   private final class FakeLink implements SessionIo.Link {
@@ -54,10 +54,10 @@ final class CommitPositionsTest implements Clock {
     }
   }
 
-  private static Backend newPrimary() {
+  private static Backend newPrimary(boolean remote) {
     Address none = new Address("", 0);
     return new Backend(
-        new Member("a", Member.Phase.RUNNING, 1, 0, none, none), Backend.Role.PRIMARY);
+        new Member("a", Member.Phase.RUNNING, 1, 0, none, none), Backend.Role.PRIMARY, remote);
   }
 
   private SessionIo.Link connect(Backend node) {
@@ -117,6 +117,21 @@ final class CommitPositionsTest implements Clock {
   }
 
   @Test
+  void aReadNeitherWaitsForNorJoinsARequestToAnotherHost() {
+    primary = newPrimary(true);
+    for (int i = 0; i < 3; i++) {
+      read();
+      runLoop();
+      committed++;
+    }
+    assertThat(requests).isEqualTo(3);
+    for (int i = 0; i < 3; i++) {
+      links.getFirst().deliver();
+    }
+    assertThat(answers).extracting(Position::lsn).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
   void aSilentPrimaryDelaysReadsOnlyBriefly() {
     read();
     runLoop();
@@ -144,7 +159,7 @@ final class CommitPositionsTest implements Clock {
       } else if (event < 71) {
         elapse(random.nextLong(2 * CommitPositions.TIMEOUT_NANOS));
       } else if (event < 72) {
-        primary = newPrimary();
+        primary = newPrimary(random.nextBoolean());
       } else if (!links.isEmpty()) {
         FakeLink link = links.get(Math.max(0, links.size() - 1 - random.nextInt(2)));
         if (event < 99) {

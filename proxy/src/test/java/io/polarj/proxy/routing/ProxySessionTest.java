@@ -49,16 +49,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Scripts the nodes of a cluster in virtual time. Node {@code a} starts as the primary. */
 final class ProxySessionTest {
   private static final Status IDLE =
-      new Status(false, false, true, false, 3600, 1 << 20, true, true);
+      new Status(false, false, true, false, 3600, 1 << 20, true, true, true);
   private static final Status IN_TRANSACTION =
-      new Status(true, false, true, false, 3600, 1 << 20, true, true);
+      new Status(true, false, true, false, 3600, 1 << 20, true, true, true);
   private static final Status WITHHOLDING =
-      new Status(false, true, true, false, 3600, 1 << 20, true, true);
+      new Status(false, true, true, false, 3600, 1 << 20, true, true, true);
   private static final Status RELEASE_0_4 =
-      new Status(false, false, true, false, 3600, 1 << 20, false, false);
+      new Status(false, false, true, false, 3600, 1 << 20, false, false, false);
   private static final StateKey X = Kind.USER_VARIABLE.key("x");
 
-  private Backends backends = new Backends(Duration.ofSeconds(30), Set.of());
+  private Backends backends = new Backends(Duration.ofSeconds(30), Set.of(), Locality.ONE_HOST);
   private long nanos;
   private long term;
   private final Set<String> nodesOfRelease04 = new HashSet<>();
@@ -107,7 +107,7 @@ final class ProxySessionTest {
           running = this;
           executed.add(
               node
-                  + (command.aside() ? " aside:" : ":")
+                  + (command.aside() ? " aside:" : command.restricted() ? " restricted:" : ":")
                   + command.payload().toString(UTF_8).substring(1));
         }
       }
@@ -241,7 +241,7 @@ final class ProxySessionTest {
     Address none = new Address("", 0);
     List<Member> members =
         Stream.of("a", "b", "c", "d")
-            .map(name -> new Member(name, Member.Phase.RUNNING, 1, 0, none, none))
+            .map(name -> new Member(name, Member.Phase.RUNNING, 1, 0, none, new Address(name, 0)))
             .toList();
     Appointment appointment = new Appointment(term, primary, primary.isEmpty() ? 0 : 1, 0);
     backends.update(
@@ -300,7 +300,7 @@ final class ProxySessionTest {
   @ParameterizedTest
   @ValueSource(strings = {"SELECT", "SET"})
   void noPositionIsFetchedUnlessBothNodesReportAStrictSession(String sql) {
-    client.run(sql, new Status(false, false, true, false, 3600, 1 << 20, false, true));
+    client.run(sql, new Status(false, false, true, false, 3600, 1 << 20, false, true, true));
     client.fetchesPositions = true;
     assertThat(positionSentTo(client.run("SELECT", IDLE))).isEqualTo(Position.NONE);
     assertThat(client.positionRequests).isZero();
@@ -330,7 +330,7 @@ final class ProxySessionTest {
     client.run("SELECT 1", IDLE);
     client.run("BEGIN", IN_TRANSACTION);
     client.run("SELECT 2", IN_TRANSACTION);
-    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20, true, true));
+    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20, true, true, true));
     client.run("SELECT 3", IDLE);
     client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);
     client.run("COMMIT", IDLE);
@@ -423,7 +423,7 @@ final class ProxySessionTest {
 
   /** Restarts the proxy with these report replicas. Node {@code a} is the primary. */
   private void reserve(Set<String> reportReplicas, String... replicas) {
-    backends = new Backends(Duration.ofSeconds(30), reportReplicas);
+    backends = new Backends(Duration.ofSeconds(30), reportReplicas, Locality.ONE_HOST);
     client = null;
     topology("a", replicas);
     client = new Client();
@@ -567,6 +567,60 @@ final class ProxySessionTest {
     client.running.report(Outcome.REPORT, IDLE);
     assertThat(client.executed).containsExactly("b:SELECT", "c:SELECT");
     assertThat(positionSentTo(client.running)).isEqualTo(new Position(5, 7));
+  }
+
+  /** Restarts the proxy on the host of that node, which is busy with two reads. */
+  private void runOn(String host) {
+    backends = new Backends(Duration.ofSeconds(30), Set.of(), new Locality(host, 2));
+    client = null;
+    topology("a", "b", "c");
+    client = new Client();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "c"})
+  void readsStayOnTheProxysHostUntilItsNodeIsBusy(String host) {
+    runOn(host);
+    for (int i = 0; i < 2 * ProxySession.READS_PER_TURN; i++) {
+      assertThat(route(false)).isEqualTo(host);
+    }
+    Client.FakeLink first = client.query("SELECT");
+    assertThat(new Client().query("SELECT").node).isEqualTo(host);
+    assertThat(new Client().query("SELECT").node).isNotEqualTo(host);
+    first.report(Outcome.DONE, IDLE);
+    assertThat(new Client().query("SELECT").node).isEqualTo(host);
+  }
+
+  @Test
+  void reportsAndTransactionsLeaveANearbyPrimary() {
+    runOn("a");
+    assertThat(route(true)).matches("a[bc]");
+    assertThat(client.run("START TRANSACTION READ ONLY", IN_TRANSACTION).node).isNotEqualTo("a");
+  }
+
+  @Test
+  void aPrimaryThatCannotRestrictReadsGetsNone() {
+    nodesOfRelease04.add("a");
+    runOn("a");
+    client.run("SET", new Status(false, false, true, false, 3600, 1 << 20, true, true, false));
+    assertThat(route(false)).matches("[bc]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReadThatFailsOnANearbyPrimaryIsRepeatedOnAReplica(boolean crash) {
+    runOn("a");
+    assertThat(route(false, failing("a", crash))).matches("a[bc]");
+    assertThat(client.closed).isFalse();
+  }
+
+  @Test
+  void aSelectThatMayWriteIsNotRepeatedAfterTheLossOfANearbyPrimary() {
+    runOn("a");
+    client.query("SELECT f()").report(Outcome.NEEDS_PRIMARY, IDLE);
+    client.running.breaks();
+    assertThat(client.executed).containsExactly("a restricted:SELECT f()", "a:SELECT f()");
+    assertThat(client.received).contains("outcome of the statement is unknown");
   }
 
   @Test

@@ -365,6 +365,16 @@ public final class Announcer {
     durableLsnAdvanced();
   }
 
+  /** Sends the announcements that are being delayed, because a strict read needs them. */
+  public void announceNow() {
+    long durable = log.durableLsn();
+    for (Session session : sessions.values()) {
+      if (!stopped && durable > session.announcedDurableLsn) {
+        announce(session);
+      }
+    }
+  }
+
   /** Announces redo that has become durable. */
   public void durableLsnAdvanced() {
     if (stopped) {

@@ -36,6 +36,7 @@ public final class PrimaryReplication implements AutoCloseable {
   private final Announcer announcer;
   private final AtomicBoolean announcing = new AtomicBoolean();
   private final AtomicBoolean hurrying = new AtomicBoolean();
+  private final AtomicBoolean forcing = new AtomicBoolean();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition boundsChanged = lock.newCondition();
   private volatile ReplicationBounds bounds = ReplicationBounds.HOLD;
@@ -160,6 +161,16 @@ public final class PrimaryReplication implements AutoCloseable {
       loop.execute(() -> {
         announcing.set(false);
         announcer.durableLsnAdvanced();
+      });
+    }
+  }
+
+  /** See {@link Announcer#announceNow}. Thread-safe. */
+  public void announceNow() {
+    if (!closed && forcing.compareAndSet(false, true)) {
+      loop.execute(() -> {
+        forcing.set(false);
+        announcer.announceNow();
       });
     }
   }

@@ -33,4 +33,19 @@ class StrictReadsTest {
     reads.onReply(2, 100);
     assertThat(released).containsExactly("before", "after");
   }
+
+  @Test
+  void aReplyReleasesTheBatchesUpToItsRequestAndNoLaterOne() {
+    List<Long> sent = new ArrayList<>();
+    List<String> released = new ArrayList<>();
+    StrictReads reads = new StrictReads(new Position(100, 100, 100, 1, 1), sent::add);
+    List.of("a", "b", "c").forEach(batch -> reads.open(() -> () -> released.add(batch)));
+    assertThat(sent).containsExactly(1L, 2L, 3L);
+    reads.onReply(2, 100);
+    reads.onReply(1, 100);
+    reads.onReply(2, 100);
+    assertThat(released).containsExactly("a", "b");
+    reads.onReply(3, 100);
+    assertThat(released).containsExactly("a", "b", "c");
+  }
 }

@@ -3,6 +3,7 @@ package io.polarj.server.node;
 import io.polarj.backup.archive.RedoArchiver;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
@@ -90,11 +91,25 @@ final class PrimaryService implements WriterService {
             node.primarySqlAddress().toString(),
             !fresh,
             node.replication());
+    boolean severalHosts = !node.cluster().hosts().otherAddresses().isEmpty();
     removeLocalPrimary =
         node.networks()
             .localPrimaries()
-            .add(node.replicationAddress(), context.lease()::held, engine::visiblePosition);
+            .add(
+                node.replicationAddress(),
+                context.lease()::held,
+                severalHosts ? this::announcedPosition : engine::visiblePosition);
     backups.ifPresent(ScheduledBackups::start);
+  }
+
+  /**
+   * Lets the redo reach the replicas together with the position. On one host, their delay is
+   * shorter.
+   */
+  private LogPosition announcedPosition() {
+    LogPosition position = engine.visiblePosition();
+    replication.announceNow();
+    return position;
   }
 
   private static PrimaryEngine openEngine(

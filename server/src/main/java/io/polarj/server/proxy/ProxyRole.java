@@ -11,6 +11,7 @@ import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.proxy.LinkSockets;
 import io.polarj.proxy.ProxyServer;
+import io.polarj.proxy.routing.Locality;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
@@ -66,7 +67,10 @@ public final class ProxyRole implements Role {
             networks.localNodes(),
             SqlTls.forClients(settings),
             settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
-            reportReplicas);
+            reportReplicas,
+            cluster.hosts().otherAddresses().isEmpty()
+                ? Locality.ONE_HOST
+                : Locality.of(cluster.host(), Runtime.getRuntime().availableProcessors()));
     try {
       server.listen(settings.get(ClientKeys.MYSQL_HOST), port);
     } catch (IOException e) {

@@ -91,7 +91,7 @@ public final class Session implements QueryContext {
     TableLocks tableLocks = new TableLocks(engine, client, memory.allocate());
     this.locks = new SessionLocks(engine, this, tableLocks);
     this.ddl = new SessionDdl(this, tableLocks);
-    this.writes = new WriteAdmission(services, readOnlyListener, security, locks);
+    this.writes = new WriteAdmission(services, readOnlyListener, security, locks, placement);
     this.schemas = new SchemaGuard(services.sessions(), security, writes);
     this.consistency = new SessionConsistency(engine, this);
     this.temporaryTables =

@@ -50,6 +50,7 @@ public final class SessionPlacement implements PrimaryRouting {
   private Mode mode = Mode.DIRECT;
   private boolean startedInTransaction;
   private boolean declinesReports;
+  private boolean restricted;
   private LogPosition observed = LogPosition.NONE;
 
   SessionPlacement(Session session) {
@@ -66,6 +67,30 @@ public final class SessionPlacement implements PrimaryRouting {
 
   public boolean offloaded() {
     return mode == Mode.OFFLOADED;
+  }
+
+  /**
+   * Sets whether the primary redirects what a replica would. Such a read has no durable effect
+   * (P1).
+   */
+  public void restrict(boolean value) {
+    restricted = value;
+  }
+
+  public boolean restricted() {
+    return restricted;
+  }
+
+  /** Whether the proxy may run the statement again elsewhere. */
+  private boolean repeatable() {
+    return offloaded() || restricted;
+  }
+
+  /** Called before any write. A replica's engine refuses those itself. */
+  void writes() {
+    if (restricted) {
+      requirePrimary();
+    }
   }
 
   void statementStarted() {
@@ -86,7 +111,7 @@ public final class SessionPlacement implements PrimaryRouting {
 
   /** Plans are checked when they are bound, so each distinct check needs its own plans. */
   int planKey() {
-    if (!offloaded()) {
+    if (!repeatable()) {
       return 0;
     }
     return startedInTransaction ? 1 : 2;
@@ -94,7 +119,7 @@ public final class SessionPlacement implements PrimaryRouting {
 
   @Override
   public void requirePrimary() {
-    if (offloaded()) {
+    if (repeatable()) {
       throw new Redirect(Redirect.Reason.NEEDS_PRIMARY);
     }
     declinesReports = false; // A report replica would send the statement back.
@@ -136,7 +161,7 @@ public final class SessionPlacement implements PrimaryRouting {
 
   /** Called before a transaction begins that outlasts its statement. */
   void beginsTransaction() {
-    if (offloaded() && !nextTransactionOffloadable()) {
+    if (repeatable() && !nextTransactionOffloadable()) {
       requirePrimary();
     }
   }
@@ -150,10 +175,10 @@ public final class SessionPlacement implements PrimaryRouting {
 
   /** Returns the error to report for a failed statement, or redirects the statement. */
   public SqlException translate(SqlException error) {
-    if (!offloaded()) {
+    if (!repeatable()) {
       return error;
     }
-    if (error.error() == SqlError.OPTION_PREVENTS_STATEMENT) {
+    if (offloaded() && error.error() == SqlError.OPTION_PREVENTS_STATEMENT) {
       preferPrimary();
       return SqlError.CANT_EXECUTE_IN_READ_ONLY_TRANSACTION.with();
     }

@@ -18,6 +18,7 @@ public final class WriteAdmission {
   private final boolean readOnlyListener;
   private final SessionSecurity security;
   private final SessionLocks locks;
+  private final SessionPlacement placement;
 
   /** Identifies the running statement if it has been admitted, and is null otherwise. */
   private volatile Object writing;
@@ -31,7 +32,9 @@ public final class WriteAdmission {
       SessionServices services,
       boolean readOnlyListener,
       SessionSecurity security,
-      SessionLocks locks) {
+      SessionLocks locks,
+      SessionPlacement placement) {
+    this.placement = placement;
     this.services = services;
     this.readOnlyListener = readOnlyListener;
     this.security = security;
@@ -61,6 +64,7 @@ public final class WriteAdmission {
 
   /** Admits a write or a commit of the running statement, or throws error 1290. */
   void admit() {
+    placement.writes();
     if (unrestricted || replicating) {
       return;
     }

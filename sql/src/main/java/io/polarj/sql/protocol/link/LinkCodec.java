@@ -55,6 +55,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int ASIDE = 1;
 
   private static final int DECLINE_REPORT = 2;
+  private static final int RESTRICTED = 4;
 
   private static final Discard[] DISCARDS = Discard.values();
   private static final Outcome[] OUTCOMES = Outcome.values();
@@ -100,7 +101,9 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeByte(command.sequence());
         out.writeByte(command.discard().ordinal());
         out.writeByte(
-            (command.aside() ? ASIDE : 0) | (command.declineReport() ? DECLINE_REPORT : 0));
+            (command.aside() ? ASIDE : 0)
+                | (command.declineReport() ? DECLINE_REPORT : 0)
+                | (command.restricted() ? RESTRICTED : 0));
         writeChanges(out, command.changes());
       }
       case Position position -> writePosition(out.writeByte(POSITION), position);
@@ -123,7 +126,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeChanges(out, report.changes());
         writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
         out.writeByte(report.restSequence()).writeBoolean(status.strict());
-        out.writeBoolean(status.declinesReports());
+        out.writeBoolean(status.declinesReports()).writeBoolean(status.restrictsReads());
       }
       case Signal signal -> out.writeByte(SIGNAL).writeByte(signal.ordinal());
     }
@@ -195,6 +198,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
             discard,
             (flags & ASIDE) != 0,
             (flags & DECLINE_REPORT) != 0,
+            (flags & RESTRICTED) != 0,
             changes,
             latestCommit);
       }
@@ -226,6 +230,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     int restSequence = in.readUnsignedByte();
     boolean strict = in.isReadable() && in.readBoolean(); // Release 0.4 ends before it.
     boolean declinesReports = in.isReadable() && in.readBoolean();
+    boolean restrictsReads = in.isReadable() && in.readBoolean();
     Status status =
         new Status(
             holdsNode,
@@ -235,7 +240,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
             waitTimeoutSeconds,
             maxPacketBytes,
             strict,
-            declinesReports);
+            declinesReports,
+            restrictsReads);
     return new Report(outcome, status, changes, endedTransaction, rest, restSequence);
   }
 

@@ -50,6 +50,8 @@ public sealed interface LinkFrame {
    *     does not understand the frames with a commit position.
    * @param declinesReports whether the node understands {@link Command#declineReport}, which
    *     release 0.4 would take for {@code aside}
+   * @param restrictsReads whether the node understands {@link Command#restricted}, which release
+   *     0.5 ignores
    */
   record Status(
       boolean holdsNode,
@@ -59,7 +61,8 @@ public sealed interface LinkFrame {
       int waitTimeoutSeconds,
       int maxPacketBytes,
       boolean strict,
-      boolean declinesReports) {}
+      boolean declinesReports,
+      boolean restrictsReads) {}
 
   /**
    * The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients.
@@ -88,6 +91,8 @@ public sealed interface LinkFrame {
    *
    * @param aside whether a replica has the session's read-only transaction open
    * @param declineReport whether an expensive first statement returns as {@link Outcome#REPORT}
+   * @param restricted whether the primary must return the command as {@link Outcome#NEEDS_PRIMARY}
+   *     where a replica would, so that the proxy may repeat it after a failover
    * @param latestCommit a position that was requested after the packet arrived, or NONE
    */
   record Command(
@@ -96,6 +101,7 @@ public sealed interface LinkFrame {
       Discard discard,
       boolean aside,
       boolean declineReport,
+      boolean restricted,
       List<StateChange> changes,
       Position latestCommit)
       implements LinkFrame {}

@@ -196,8 +196,11 @@ final class LinkConnection implements ServedConnection {
       session.consistency().latestCommit(LogPosition.NONE);
       command.payload().release();
     }
-    if (client.closed() && placement.offloaded() && packets.writer().rewind(mark)) {
-      throw new PacketChannel.Closed("the replica stops", null); // The proxy repeats the read.
+    placement.restrict(false);
+    if (client.closed()
+        && (placement.offloaded() || command.restricted())
+        && packets.writer().rewind(mark)) {
+      throw new PacketChannel.Closed("the node stops", null); // The proxy repeats the read.
     }
     if (commands.dumpRequested()) {
       return;
@@ -250,6 +253,7 @@ final class LinkConnection implements ServedConnection {
     }
     mark = packets.writer().mark();
     placement.declineReports(command.declineReport());
+    placement.restrict(command.restricted());
     if (command.aside()) {
       session.transactions().start(true, false);
       aside = session.transactions().require();
@@ -265,7 +269,7 @@ final class LinkConnection implements ServedConnection {
     if (placement.offloaded() || aside != null || !placement.holdsNode()) {
       state.checkpoint(false);
     }
-    if (aside != null) {
+    if (aside != null || placement.restricted()) {
       throw new Redirect(Redirect.Reason.REROUTE);
     }
   }
@@ -314,6 +318,7 @@ final class LinkConnection implements ServedConnection {
             client.idleTimeoutSeconds(transactionOnReplica || session.transactions().open())),
         Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
         session.consistency().mayBeStrict(),
+        true,
         true);
   }
 

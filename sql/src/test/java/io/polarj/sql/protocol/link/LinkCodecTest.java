@@ -45,6 +45,7 @@ final class LinkCodecTest {
             Discard.NONE,
             aside,
             declineReport,
+            false,
             List.of(),
             LinkFrame.Position.NONE));
     channel.flush();

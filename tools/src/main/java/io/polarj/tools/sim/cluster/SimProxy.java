@@ -11,6 +11,7 @@ import io.polarj.proxy.LinkSockets;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
+import io.polarj.proxy.routing.Locality;
 import io.polarj.proxy.routing.ProxySession;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.server.config.ClientKeys;
@@ -41,6 +42,9 @@ final class SimProxy {
 
   private static final long TICK_NANOS = 100_000_000;
 
+  /** So low that reads use both the nearby node and the others. */
+  private static final int BUSY_READS = 2;
+
   private final Tcp tcp;
   private final SimProcess process;
   private final SimLoop loop;
@@ -55,7 +59,11 @@ final class SimProxy {
     this.process = process;
     loop = process.loop();
     connectionId = (1L << 30) + (process.pid() << 16);
-    backends = new Backends(settings.get(ClientKeys.PROXY_PRIMARY_WAIT), Set.of());
+    backends =
+        new Backends(
+            settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
+            Set.of(),
+            new Locality(cluster.host(), BUSY_READS));
     positions = new CommitPositions(this::connectForPositions, loop::execute, loop.clock());
     var _ =
         new TopologyClient(
