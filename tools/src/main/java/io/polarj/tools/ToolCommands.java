@@ -5,6 +5,7 @@ import io.polarj.server.CommandProvider;
 import io.polarj.tools.history.BinlogChainCommand;
 import io.polarj.tools.history.HistoryCommand;
 import io.polarj.tools.history.HostsCommand;
+import io.polarj.tools.history.RoundTripsCommand;
 import io.polarj.tools.scale.ScaleCommand;
 import io.polarj.tools.soak.SoakCommand;
 import io.polarj.tools.trial.FailoverCommand;
@@ -32,6 +33,7 @@ public final class ToolCommands implements CommandProvider {
             .addSubcommand(new HostsCommand())
             .addSubcommand(new RecoveryCommand())
             .addSubcommand(new RestartCommand())
+            .addSubcommand(new RoundTripsCommand())
             .addSubcommand(
                 new CommandLine(new ScaleCommand()).setCaseInsensitiveEnumValuesAllowed(true))
             .addSubcommand(new SoakCommand()));

@@ -1,6 +1,5 @@
 package io.polarj.tools.history;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.config.StartException;
 import io.polarj.server.log.LogSetup;
 import io.polarj.tools.history.HostClients.Pause;
@@ -58,23 +57,13 @@ final class HostCampaign {
       boolean processes,
       int maxPauseSeconds,
       int thinkMillis,
-      Map<String, String> settings) {
-    private static final String FILE = "options.json";
-
-    void write(Path root) throws IOException {
-      new ObjectMapper().writeValue(root.resolve(FILE).toFile(), this);
-    }
-
-    static Options read(Path root) throws IOException {
-      return new ObjectMapper().readValue(root.resolve(FILE).toFile(), Options.class);
-    }
-  }
+      Map<String, String> settings) {}
 
   static final class Entry implements Sandbox.Scenario {
     @Override
     public void run(Path root) throws IOException {
       LogSetup.omitEvents();
-      new HostCampaign(Options.read(root), new Site(root)).runAndReport();
+      new HostCampaign(Sandbox.readOptions(root, Options.class), new Site(root)).runAndReport();
     }
   }
 

@@ -97,7 +97,7 @@ public final class HostsCommand implements Callable<Integer> {
       throw new StartException("there is no directory " + in);
     }
     Path root = Files.createTempDirectory(in.toRealPath(), "polarj-hosts");
-    options.write(root);
+    Sandbox.writeOptions(root, options);
     System.out.println("seed " + seed + ", data and logs in " + root);
     Sandbox.run(HostCampaign.Entry.class, root);
     if (!keep) {

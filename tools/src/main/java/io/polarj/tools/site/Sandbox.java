@@ -1,5 +1,6 @@
 package io.polarj.tools.site;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.PolarJ;
 import io.polarj.server.cluster.Background;
 import io.polarj.server.cluster.JavaCommand;
@@ -28,6 +29,7 @@ public final class Sandbox {
 
   private static final String USER = System.getProperty("user.name");
   private static final String FAILURE_FILE = "failure.txt";
+  private static final String OPTIONS_FILE = "options.json";
 
   /** The roles inherit the compiler's limit: they are many, and most of them live briefly. */
   private static final List<String> JVM_OPTIONS =
@@ -61,6 +63,15 @@ public final class Sandbox {
     if (process.exitValue() != 0) {
       throw new StartException(Files.readString(failure));
     }
+  }
+
+  /** Stores a record for the scenario, which runs in another JVM. */
+  public static void writeOptions(Path root, Record options) throws IOException {
+    new ObjectMapper().writeValue(root.resolve(OPTIONS_FILE).toFile(), options);
+  }
+
+  public static <T extends Record> T readOptions(Path root, Class<T> type) throws IOException {
+    return new ObjectMapper().readValue(root.resolve(OPTIONS_FILE).toFile(), type);
   }
 
   private static List<String> asRoot(String... words) {

@@ -28,6 +28,7 @@ public final class SiteHost {
   private @Nullable Path release;
 
   private boolean processes = true;
+  private boolean optimizes;
 
   SiteHost(int id, Path root) {
     this.id = id;
@@ -74,6 +75,14 @@ public final class SiteHost {
     release = unpackedPackage;
   }
 
+  /**
+   * Runs that package with its own JVM options, which are slower to start and faster under load.
+   */
+  public void useReleaseAtFullSpeed(Path unpackedPackage) {
+    release = unpackedPackage;
+    optimizes = true;
+  }
+
   public void useCurrentRelease() {
     release = null;
   }
@@ -106,8 +115,11 @@ public final class SiteHost {
     }
     command.addAll(List.of("--data", data().toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().put("POLARJ_CLASS_CACHES", "/nonexistent");
-    builder.environment().put("POLARJ_JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    if (!optimizes) {
+      builder.environment().put("POLARJ_CLASS_CACHES", "/nonexistent");
+      builder.environment().put("POLARJ_JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    }
+
     return builder;
   }
 

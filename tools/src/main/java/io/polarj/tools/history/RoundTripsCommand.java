@@ -1,0 +1,108 @@
+package io.polarj.tools.history;
+
+import io.polarj.platform.disk.Directories;
+import io.polarj.server.config.StartException;
+import io.polarj.tools.site.Sandbox;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code polarj bench round-trips}: runs {@link RoundTrips} in a sandbox. */
+@NullMarked
+@Command(
+    name = "round-trips",
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    description =
+        "Count the round trips between three hosts of a commit, a page miss, a strict read and a new"
+            + " connection. Needs root or passwordless sudo, and iproute2.")
+public final class RoundTripsCommand implements Callable<Integer> {
+  private static final int MAX_RTT_MILLIS = 50;
+
+  @Option(
+      names = "--rtt",
+      paramLabel = "MILLIS",
+      description = "The round trip between hosts, up to 50. Counting also uses twice as much.")
+  private int rttMillis = 20;
+
+  @Option(names = "--time", paramLabel = "SECONDS", description = "The length of each measurement.")
+  private int seconds = 3;
+
+  @Option(
+      names = "--primaries",
+      paramLabel = "N",
+      description = "How many of the hosts have the primary in turn.")
+  private int primaries = RoundTrips.HOSTS;
+
+  @Option(
+      names = "--package",
+      paramLabel = "DIR",
+      description = "Run the hosts from this unpacked package or built checkout.")
+  private @Nullable Path release;
+
+  @Option(
+      names = "--exec",
+      paramLabel = "COMMAND",
+      description =
+          "Instead of counting, run this shell command under the delay. POLARJ_URL and POLARJ_PROXY_URL lead to the primary's host. Needs --package.")
+  private @Nullable String command;
+
+  @Option(names = "--no-processes", description = "Run each host in one process.")
+  private boolean noProcesses;
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "A setting as KEY=VALUE. May be repeated.")
+  private Map<String, String> settings = new TreeMap<>();
+
+  @Option(
+      names = "--in",
+      paramLabel = "DIR",
+      description = "Parent of the temporary data directory.")
+  private Path in = Path.of(".");
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (rttMillis < 1
+        || rttMillis > MAX_RTT_MILLIS
+        || seconds < 1
+        || primaries < 1
+        || primaries > RoundTrips.HOSTS) {
+      throw new StartException("--rtt must be 1 to 50, --time at least 1, and --primaries 1 to 3");
+    }
+    if (release != null && !Files.isExecutable(release.resolve("bin/polarj"))) {
+      throw new StartException(
+          release + " has no bin/polarj; name an unpacked package or a checkout");
+    }
+    if (command != null && release == null) {
+      throw new StartException(
+          "--exec needs --package, whose launcher has the JVM options for full speed");
+    }
+    if (!Files.isDirectory(in)) {
+      throw new StartException("there is no directory " + in);
+    }
+    Path root = Files.createTempDirectory(in.toRealPath(), "polarj-round-trips");
+    Sandbox.writeOptions(
+        root,
+        new RoundTrips.Options(
+            rttMillis,
+            seconds,
+            primaries,
+            release == null ? null : release.toRealPath().toString(),
+            command,
+            !noProcesses,
+            settings));
+    System.out.println("data and logs in " + root);
+    Sandbox.run(RoundTrips.Entry.class, root);
+    Directories.delete(root);
+    return 0;
+  }
+}
