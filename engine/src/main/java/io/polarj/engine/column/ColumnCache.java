@@ -1,5 +1,6 @@
 package io.polarj.engine.column;
 
+import java.util.ArrayList;
 import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.trx.RowChangeListener;
@@ -72,8 +73,34 @@ public final class ColumnCache implements RowChangeListener, AutoCloseable {
   public void changes(long tableId, byte[] key, long writer) {
     CachedTable table = watched.isEmpty() ? null : watched.get(tableId);
     WatchedRange range = table == null ? null : table.rangeOf(key);
-    if (range != null && (!range.changed(key, writer) || changeBytes.get() > MAX_CHANGE_BYTES)) {
+    if (range != null && !range.changed(key, writer, transactions.table())) {
       remove(range);
+    }
+    if (range != null && changeBytes.get() > MAX_CHANGE_BYTES) {
+      evictChangedRanges();
+    }
+  }
+
+  /**
+   * Frees an eighth of the changes' heap, so that few writes pay for this search. Of the ranges with
+   * at least the average share, it evicts those that were least recently read.
+   */
+  private synchronized void evictChangedRanges() {
+    if (changeBytes.get() <= MAX_CHANGE_BYTES) {
+      return;
+    }
+    List<WatchedRange> changed = new ArrayList<>();
+    for (Resident resident : residents) {
+      if (resident instanceof WatchedRange range && range.changeBytes() > 0) {
+        changed.add(range);
+      }
+    }
+    long average = MAX_CHANGE_BYTES / Math.max(1, changed.size());
+    for (WatchedRange range : changed) {
+      if (changeBytes.get() > MAX_CHANGE_BYTES / 8 * 7 && range.changeBytes() >= average) {
+        evictions++;
+        remove(range);
+      }
     }
   }
 

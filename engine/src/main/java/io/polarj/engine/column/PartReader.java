@@ -130,7 +130,10 @@ final class PartReader {
     }
     int[] missing = IntStream.of(columns).filter(column -> !chunks.containsKey(column)).toArray();
     PackBuilder decoded = decode(range.bounds, missing, arrays);
-    Invariant.check(decoded.rows() == pack.rows(), "ColumnCache", "a pack missed a change");
+    if (decoded.rows() != pack.rows()) {
+      cache.changesUnknownRows(); // The cause may have left other packs stale too.
+      throw Invariant.violation("ColumnCache", "a pack missed a change, so the cache was emptied");
+    }
     Map<Integer, ColumnChunk> added = decoded.build();
     add(range, pack, added);
     chunks.putAll(added);

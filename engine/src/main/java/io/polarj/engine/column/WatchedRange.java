@@ -1,5 +1,7 @@
 package io.polarj.engine.column;
 
+import java.util.TreeMap;
+import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.ReadView;
@@ -32,15 +34,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class WatchedRange extends Resident {
-  /** With more changes, reading the range again costs less than looking them up. */
-  private static final int MAX_CHANGES = 2048;
+  /** With more changed keys, reading the range again costs less than looking them up. */
+  private static final int MAX_CHANGED_KEYS = 2048;
 
-  private static final int CHANGE_OVERHEAD_BYTES = 48;
+  private static final int CHANGE_OVERHEAD_BYTES = 80;
 
   /** A lookup costs about as much as decoding this many rows in a scan. */
   private static final int ROWS_PER_LOOKUP = 8;
-
-  private record Change(byte[] key, long writer) {}
 
   /**
    * The cached columns of the rows that a snapshot saw.
@@ -64,7 +64,10 @@ final class WatchedRange extends Resident {
   final CachedTable table;
   final KeyBounds bounds;
   private final AtomicLong allChangeBytes;
-  private final List<Change> changes = new ArrayList<>();
+  /** The writers of each changed key. A pack includes the changes if it includes these writers. */
+  private final Map<byte[], long[]> changes = new TreeMap<>(Arrays::compareUnsigned);
+
+  private long changeBytes;
   private long[] unwatched = {};
 
   /** No pack can be older, because changes up to this LSN are unknown. */
@@ -88,12 +91,35 @@ final class WatchedRange extends Resident {
   }
 
   /** Returns false if the range has too many changes, and must be removed. */
-  synchronized boolean changed(byte[] key, long writer) {
-    if (!ended) {
-      changes.add(new Change(key, writer));
-      allChangeBytes.addAndGet(heapBytes(key));
+  synchronized boolean changed(byte[] key, long writer, TransactionTable transactions) {
+    if (ended) {
+      return true;
     }
-    return changes.size() <= MAX_CHANGES;
+    long[] earlier = changes.get(key);
+    if (earlier == null) {
+      changes.put(key, new long[] {writer});
+      count(heapBytes(key));
+    } else if (earlier[earlier.length - 1] != writer) {
+      changes.put(key, withWriter(earlier, writer, transactions));
+    }
+    return changes.size() <= MAX_CHANGED_KEYS;
+  }
+
+  /** A snapshot that sees a running writer also sees those that have ended, so they are omitted. */
+  private static long[] withWriter(long[] earlier, long writer, TransactionTable transactions) {
+    long[] running = LongStream.of(earlier).filter(transactions::running).toArray();
+    long[] kept = transactions.running(writer) ? running : earlier;
+    return LongStream.concat(LongStream.of(kept).filter(id -> id != writer), LongStream.of(writer))
+        .toArray();
+  }
+
+  private void count(long bytes) {
+    changeBytes += bytes;
+    allChangeBytes.addAndGet(bytes);
+  }
+
+  synchronized long changeBytes() {
+    return changeBytes;
   }
 
   private static long heapBytes(byte[] key) {
@@ -103,17 +129,12 @@ final class WatchedRange extends Resident {
   /** Null if there is no pack that serves the reader. */
   @Nullable Contents contentsFor(SnapshotRows reader) {
     Pack current;
-    List<Change> known;
+    List<byte[]> keys;
     synchronized (this) {
       current = pack;
-      known = List.copyOf(changes);
+      keys = List.copyOf(changes.keySet());
     }
-    if (current == null || !current.serves(reader)) {
-      return null;
-    }
-    Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
-    known.forEach(change -> keys.add(change.key));
-    return new Contents(current, List.copyOf(keys));
+    return current != null && current.serves(reader) ? new Contents(current, keys) : null;
   }
 
   /** Counts lookups of changed keys. Returns true once they have cost as much as a new pack. */
@@ -150,10 +171,10 @@ final class WatchedRange extends Resident {
   }
 
   private void removeChanges(LongPredicate writers) {
-    changes.removeIf(change -> {
-      boolean removes = writers.test(change.writer);
+    changes.entrySet().removeIf(change -> {
+      boolean removes = LongStream.of(change.getValue()).allMatch(writers);
       if (removes) {
-        allChangeBytes.addAndGet(-heapBytes(change.key));
+        count(-heapBytes(change.getKey()));
       }
       return removes;
     });

@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageOps;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the row changes in the redo that a replica applies. {@link UndoLog} appends records by one
  * operation that writes them and a second that moves the page's end past them, and nothing else in
- * the undo tablespace has that form. Runs on the applier's thread.
+ * the undo tablespace has that form. If an end moves in another way, any row may have changed. Runs on the applier's thread.
  */
 @NullMarked
 public final class ReplayedUndo {
@@ -21,6 +22,9 @@ public final class ReplayedUndo {
 
   /** The table and the key are at the start of a record. */
   private static final int PREFIX_BYTES = 8192;
+
+  /** The offset of the value in a SHORT operation, after its code and its offset in the page. */
+  private static final int END_VALUE = 1 + Short.BYTES;
 
   private final Transactions transactions;
   private final RowChangeListener listener;
@@ -37,16 +41,30 @@ public final class ReplayedUndo {
       return;
     }
     ByteBuffer in = ByteBuffer.wrap(ops).order(ByteOrder.LITTLE_ENDIAN);
-    for (int at = offset, next; at < offset + length; at = next) {
-      next = at + PageOps.length(in, at);
-      if (ops[at] == PageOps.BYTES
-          && next < offset + length
-          && ops[next] == PageOps.SHORT
-          && in.getShort(next + 1) == UndoLayout.USED) {
-        long position = UndoLayout.position(PageId.pageNo(pageId), in.getShort(at + 1));
-        appended(in, at + PageOps.BYTES_HEADER, next, position);
+    for (int at = offset, previous = -1; at < offset + length; ) {
+      if (movesEnd(in, at) && in.getShort(at + END_VALUE) != PageLayout.BODY) {
+        if (previous >= 0 && writesUpToEnd(in, previous, at)) {
+          long position = UndoLayout.position(PageId.pageNo(pageId), in.getShort(previous + 1));
+          appended(in, previous + PageOps.BYTES_HEADER, at, position);
+        } else {
+          LOG.warn("Undo page {} grew by unknown operations; emptying the column cache", pageId);
+          listener.changesUnknownRows();
+        }
       }
+      previous = at;
+      at += PageOps.length(in, at);
     }
+  }
+
+  private static boolean movesEnd(ByteBuffer in, int op) {
+    return in.get(op) == PageOps.SHORT && in.getShort(op + 1) == UndoLayout.USED;
+  }
+
+  /** Whether an operation writes the bytes up to the end that the following one sets. */
+  private static boolean writesUpToEnd(ByteBuffer in, int op, int following) {
+    int length = following - op - PageOps.BYTES_HEADER;
+    return in.get(op) == PageOps.BYTES
+        && in.getShort(op + 1) + length == in.getShort(following + END_VALUE);
   }
 
   private void appended(ByteBuffer in, int from, int to, long firstPosition) {

@@ -119,15 +119,21 @@ public final class UndoLog {
     }
     try (Mtr mtr = begin()) {
       PageRef page = fix(mtr, segment.lastPage, PageType.UNDO, Latch.EXCLUSIVE);
-      mtr.putBytes(page, start, run.array(), 0, length);
-      mtr.putShort(page, UndoLayout.USED, start + length);
-      segment.used = start + length;
+      putRecords(mtr, page, segment, run.array(), length);
       mtr.commit();
     }
     for (int at = 0; at < length; at += run.getShort(at)) {
       positions.accept(position(segment.lastPage, start + at));
     }
     run.clear();
+  }
+
+  /** The only way to append. {@link ReplayedUndo} recognizes these two adjacent operations. */
+  private static void putRecords(
+      Mtr mtr, PageRef page, UndoSegment segment, byte[] records, int length) {
+    mtr.putBytes(page, segment.used, records, 0, length);
+    mtr.putShort(page, UndoLayout.USED, segment.used + length);
+    segment.used += length;
   }
 
   private static void frame(ByteBuffer out, int kind, int flags, long trxId, byte[] body) {
@@ -198,9 +204,7 @@ public final class UndoLog {
     ByteBuffer record = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
     frame(record, kind, flags, trxId, body);
     int at = segment.used;
-    mtr.putBytes(page, at, record.array(), 0, length);
-    mtr.putShort(page, UndoLayout.USED, at + length);
-    segment.used = at + length;
+    putRecords(mtr, page, segment, record.array(), length);
     return position(segment.lastPage, at);
   }
 

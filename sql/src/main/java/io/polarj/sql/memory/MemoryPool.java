@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * <p>Buffers that can spill compete for half of the limit, and any other request may fill three
  * quarters. The next eighth is open to connections that hold little, and the last one only to users
  * whose connections together hold little. A greedy connection therefore cannot starve the others of
- * its user, and a user with any number of greedy connections cannot starve other users. While the
+ * its user, and a user with any number of greedy connections cannot starve other users, or their buffers. While the
  * heap is full although the pool is not, only those last two eighths are open.
  */
 @NullMarked
@@ -62,9 +62,8 @@ public final class MemoryPool {
 
   /** Takes bytes for a connection that would then have {@code connectionBytes}. */
   synchronized boolean tryTake(String user, long bytes, long connectionBytes, long limit) {
-    long userBytes = bytesByUser.getOrDefault(user, 0L) + bytes;
     boolean modest = connectionBytes <= limit / MODEST_CONNECTION_DIVISOR;
-    boolean modestUser = userBytes <= limit / MODEST_USER_DIVISOR;
+    boolean modestUser = isModest(user, bytes, limit);
     int sixteenths = modestUser ? (modest ? 16 : 15) : (modest ? 14 : 12);
     return (modest || modestUser || !isHeapFull())
         && takeWithin(user, bytes, limit / 16 * sixteenths);
@@ -75,7 +74,12 @@ public final class MemoryPool {
    * than what remains. The first buffer therefore leaves half for later ones.
    */
   synchronized boolean tryTakeSpillable(String user, long bytes, long bufferBytes, long limit) {
-    return !isHeapFull() && takeWithin(user, bytes, limit / 2 - bufferBytes);
+    long ceiling = isModest(user, bytes, limit) ? limit / 16 * 15 : limit / 2;
+    return !isHeapFull() && takeWithin(user, bytes, ceiling - bufferBytes);
+  }
+
+  private boolean isModest(String user, long moreBytes, long limit) {
+    return bytesByUser.getOrDefault(user, 0L) + moreBytes <= limit / MODEST_USER_DIVISOR;
   }
 
   private boolean takeWithin(String user, long bytes, long ceiling) {

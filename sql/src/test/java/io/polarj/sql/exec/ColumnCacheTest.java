@@ -301,6 +301,46 @@ class ColumnCacheTest {
   }
 
   @Test
+  void aHotRowDoesNotEvictItsPart() throws IOException {
+    start(CONFIG, "");
+    List<SqlFixture> readers = List.of(db, new SqlFixture(startReplica()));
+    String query = "SELECT SUM(n) FROM t WHERE id < 3";
+    readers.forEach(reader -> assertThat(byColumns(reader, query)).isEqualTo("1"));
+    long misses = counter(primary, "misses");
+    for (int i = 0; i < 2100; i++) {
+      db.runAll(i % 7 == 0 ? "BEGIN" : "DO 0", "UPDATE t SET n = n + 1 WHERE id = 2");
+    }
+    db.run("COMMIT");
+    catchUp();
+    for (SqlFixture reader : readers) {
+      assertThat(byColumns(reader, query)).isEqualTo("2101");
+      assertThat(counter(reader.engine, "misses")).isEqualTo(misses);
+    }
+  }
+
+  /** Long keys use up the heap for changes sooner. */
+  @Test
+  void theChangesOfAnIdleTableMakeWayForThoseOfAnother() throws IOException {
+    start(CONFIG.withColumnCacheBytes(32 << 20), "");
+    for (String table : List.of("idle", "busy")) {
+      db.run("CREATE TABLE " + table + " (k VARBINARY(1500) PRIMARY KEY, v INT)");
+    }
+    String rows = " SELECT RPAD(id + %d, 1500, 'k'), 0 FROM t WHERE n < %d";
+    for (int first : List.of(10_000, 20_000, 30_000, 40_000)) {
+      db.run("INSERT INTO idle" + rows.formatted(first, ROWS));
+    }
+    db.run("INSERT INTO busy" + rows.formatted(10_000, 1400));
+    byColumns(db, "SELECT SUM(v) FROM idle");
+    byColumns(db, "SELECT SUM(v) FROM busy");
+    db.runAll("UPDATE idle SET v = 1", "UPDATE busy SET v = 1");
+    assertThat(counter(primary, "evictions")).isPositive();
+    // Evicting a range of the busy table would free its keys, which are far longer than its values.
+    long bytes = counter(primary, "bytes");
+    assertThat(byColumns(db, "SELECT SUM(v) FROM busy")).isEqualTo("1400");
+    assertThat(counter(primary, "bytes")).isEqualTo(bytes);
+  }
+
+  @Test
   void scansWorkWithoutACache() throws IOException {
     start(CONFIG.withColumnCacheBytes(0), "");
     assertSameRows(db, "SELECT id, s FROM t WHERE n % 100 = 0");

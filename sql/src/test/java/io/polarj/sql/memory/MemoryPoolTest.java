@@ -44,6 +44,15 @@ final class MemoryPoolTest {
   }
 
   @Test
+  void aGreedyUserLeavesMemoryForTheBuffersOfOthers() {
+    var _ = fill("app");
+    assertThat(connect("app").allocate().tryGrow(LIMIT / 64)).isFalse();
+    Allocation buffer = connect("other").allocate();
+    assertThat(buffer.tryGrow(LIMIT / 16)).isTrue();
+    assertThat(buffer.tryGrow(LIMIT / 64)).isFalse();
+  }
+
+  @Test
   void aClosedConnectionHasReturnedEverything() {
     ConnectionMemory memory = connect("app");
     Allocation allocation = memory.allocate(LIMIT / 2);
