@@ -22,8 +22,8 @@ enum Crowd {
       root.run("INSERT INTO huge VALUES (1, 0, CONCAT('€', SPACE(8000000)))");
     }
   },
-  /** The long row lies behind those that a scan reads without workers. */
-  PARALLEL_SCANS("SELECT COUNT(*) FROM huge WHERE body = 'none'") {
+  /** The long row comes after many short ones. */
+  LONG_SCANS("SELECT COUNT(*) FROM huge WHERE body = 'none'") {
     @Override
     void prepare(RawClient root, List<RawClient> clients) throws IOException {
       root.run(

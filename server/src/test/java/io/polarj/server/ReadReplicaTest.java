@@ -144,6 +144,7 @@ class ReadReplicaTest {
         "INSERT INTO a WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r"
             + " WHERE n < 120) SELECT x.n * 120 + y.n - 119, 1 FROM r x, r y");
     reader.run("SET polarj_parallel_degree = 3, polarj_work_memory = 10000");
+    reader.run("SET polarj_batch_execution = FORCED");
     assertThat(reader.run("SELECT SUM(v) FROM a")).isEqualTo("14401");
     assertThat(reader.run("SHOW STATUS LIKE 'Polarj_parallel_parts'")).isNotEqualTo("0");
     assertThat(reader.run("SELECT COUNT(DISTINCT id) FROM a")).isEqualTo("14401");

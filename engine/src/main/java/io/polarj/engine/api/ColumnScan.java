@@ -48,6 +48,9 @@ public interface ColumnScan {
     default Rows read(Pruning pruning) {
       return read(pruning, Memory.UNCOUNTED);
     }
+
+    /** The same rows one at a time, for a part whose columns cannot be read at once. */
+    RowCursor rows();
   }
 
   record Rows(int count, List<ColumnValues> columns) {}

@@ -1,10 +1,10 @@
 package io.polarj.engine.column;
 
-import java.util.ArrayList;
 import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.trx.RowChangeListener;
 import io.polarj.engine.trx.Transactions;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,8 +82,8 @@ public final class ColumnCache implements RowChangeListener, AutoCloseable {
   }
 
   /**
-   * Frees an eighth of the changes' heap, so that few writes pay for this search. Of the ranges with
-   * at least the average share, it evicts those that were least recently read.
+   * Frees an eighth of the changes' heap, so that few writes pay for this search. Of the ranges
+   * with at least the average share, it evicts those that were least recently read.
    */
   private synchronized void evictChangedRanges() {
     if (changeBytes.get() <= MAX_CHANGE_BYTES) {

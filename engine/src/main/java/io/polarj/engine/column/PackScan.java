@@ -1,6 +1,7 @@
 package io.polarj.engine.column;
 
 import io.polarj.engine.api.ColumnScan;
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.codec.KeyBounds;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -44,11 +45,28 @@ final class PackScan implements ColumnScan {
     // Another scan may have created a range that overlaps what this one has returned.
     if (range != null && !isBelow(bounds.low(), lowest)) {
       done = bounds.high();
-      return (pruning, memory) -> reader.read(range, pruning, new CountedArrays(memory));
+      return new KeyPart(reader, range.bounds, range);
     }
     KeyBounds exact = new KeyBounds(from, lower(bounds.high(), wanted.getFirst().high()));
     done = exact.high();
-    return (_, memory) -> reader.readUncached(exact, new CountedArrays(memory));
+    return new KeyPart(reader, exact, null);
+  }
+
+  /** {@code range} is null for keys that are not cached. */
+  private record KeyPart(PartReader reader, KeyBounds bounds, @Nullable WatchedRange range)
+      implements Part {
+    @Override
+    public Rows read(Pruning pruning, Memory memory) {
+      CountedArrays arrays = new CountedArrays(memory);
+      return range == null
+          ? reader.readUncached(bounds, arrays)
+          : reader.read(range, pruning, arrays);
+    }
+
+    @Override
+    public RowCursor rows() {
+      return reader.cursor(bounds);
+    }
   }
 
   private KeyBounds unwatchedFrom(byte[] from) {

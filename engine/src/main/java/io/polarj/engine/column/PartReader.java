@@ -2,6 +2,7 @@ package io.polarj.engine.column;
 
 import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.ColumnValues;
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.platform.Invariant;
 import java.util.ArrayList;
@@ -48,6 +49,10 @@ final class PartReader {
 
   @Nullable WatchedRange watch(KeyBounds bounds) {
     return refused ? null : cache.watch(table, bounds, previousScan);
+  }
+
+  RowCursor cursor(KeyBounds bounds) {
+    return rows.cursor(bounds);
   }
 
   ColumnScan.Rows readUncached(KeyBounds bounds, CountedArrays arrays) {

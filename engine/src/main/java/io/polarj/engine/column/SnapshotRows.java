@@ -1,5 +1,6 @@
 package io.polarj.engine.column;
 
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.trx.EngineTransaction;
 import org.jspecify.annotations.NullMarked;
@@ -16,6 +17,8 @@ public interface SnapshotRows {
   byte @Nullable [] boundaryAbove(byte[] key);
 
   void scan(KeyBounds bounds, PackBuilder into);
+
+  RowCursor cursor(KeyBounds bounds);
 
   /** Adds the row with that key, and returns false if there is none. */
   boolean get(byte[] key, PackBuilder into);

@@ -1,16 +1,14 @@
 package io.polarj.engine.column;
 
-import java.util.TreeMap;
-import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.ReadView;
-import java.util.ArrayList;
+import io.polarj.engine.trx.TransactionTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
@@ -64,6 +62,7 @@ final class WatchedRange extends Resident {
   final CachedTable table;
   final KeyBounds bounds;
   private final AtomicLong allChangeBytes;
+
   /** The writers of each changed key. A pack includes the changes if it includes these writers. */
   private final Map<byte[], long[]> changes = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -171,13 +170,15 @@ final class WatchedRange extends Resident {
   }
 
   private void removeChanges(LongPredicate writers) {
-    changes.entrySet().removeIf(change -> {
-      boolean removes = LongStream.of(change.getValue()).allMatch(writers);
-      if (removes) {
-        count(-heapBytes(change.getKey()));
-      }
-      return removes;
-    });
+    changes
+        .entrySet()
+        .removeIf(change -> {
+          boolean removes = LongStream.of(change.getValue()).allMatch(writers);
+          if (removes) {
+            count(-heapBytes(change.getKey()));
+          }
+          return removes;
+        });
   }
 
   synchronized @Nullable Pack pack() {

@@ -1,6 +1,7 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.column.PackBuilder;
@@ -39,6 +40,14 @@ record VisibleRows(
           return true;
         });
     requireReadable();
+  }
+
+  @Override
+  public RowCursor cursor(KeyBounds bounds) {
+    IndexCursor entries =
+        translated(() -> table.clustered().tree().scanPart(bounds, table.prefixBytes(MODE)));
+    return new SnapshotCursor(
+        table, table.clustered(), reader, transaction, entries, snapshot, false, MODE, reads);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.polarj.engine.trx;
 
-import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageOps;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the row changes in the redo that a replica applies. {@link UndoLog} appends records by one
  * operation that writes them and a second that moves the page's end past them, and nothing else in
- * the undo tablespace has that form. If an end moves in another way, any row may have changed. Runs on the applier's thread.
+ * the undo tablespace has that form. If an end moves in another way, any row may have changed. Runs
+ * on the applier's thread.
  */
 @NullMarked
 public final class ReplayedUndo {

@@ -80,13 +80,26 @@ final class LeasedTable implements Table {
     ColumnScan scan = own.read(() -> inner.scanColumns(own.inner(), ranges, columns));
     return () -> {
       ColumnScan.Part part = own.read(scan::next);
-      return part == null ? null : (pruning, memory) -> own.read(() -> part.read(pruning, memory));
+      return part == null ? null : new LeasedPart(own, part);
     };
   }
 
   @Override
   public long columnCacheBytes() {
     return inner.columnCacheBytes();
+  }
+
+  private record LeasedPart(LeasedTransaction transaction, ColumnScan.Part inner)
+      implements ColumnScan.Part {
+    @Override
+    public ColumnScan.Rows read(ColumnScan.Pruning pruning, ColumnScan.Memory memory) {
+      return transaction.read(() -> inner.read(pruning, memory));
+    }
+
+    @Override
+    public RowCursor rows() {
+      return new LeasedCursor(transaction, transaction.read(inner::rows));
+    }
   }
 
   private record LeasedCursor(LeasedTransaction transaction, RowCursor inner) implements RowCursor {

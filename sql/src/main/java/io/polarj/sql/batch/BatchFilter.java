@@ -14,8 +14,7 @@ public record BatchFilter(BatchOperator input, Conjunction conditions, double es
     implements BatchOperator {
   @Override
   public Pipeline open(BatchRun run, List<KeyFilter> filters) {
-    return run.open(input, filters)
-        .then((batch, worker, out) -> out.accept(conditions.filter(batch, worker)));
+    return run.open(input, filters).map(conditions::filter);
   }
 
   @Override

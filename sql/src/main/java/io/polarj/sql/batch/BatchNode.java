@@ -1,132 +1,106 @@
 package io.polarj.sql.batch;
 
-import io.polarj.engine.error.EngineException;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchProfile;
+import io.polarj.sql.batch.pipeline.BatchReader;
 import io.polarj.sql.batch.pipeline.BatchRun;
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.context.StatusCounter;
-import io.polarj.sql.error.SqlException;
-import io.polarj.sql.expr.ConstantWarnings;
-import io.polarj.sql.expr.Expr;
-import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.expr.DeferredConditions;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.operator.NeedsSessionThread;
 import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Computes a part of a query on batches, and returns the result as rows.
- *
- * <p>The batch operators finish before the first row is returned, and have no side effects. They
- * never spill, warn about a row or report an error. In these cases they are abandoned and the row
- * plan runs instead, so that only the row operators need rules for them.
+ * Returns the output of batch operators as rows. It raises the warnings and the error of a row when
+ * its consumer reaches that row, as a row operator would.
  *
  * @param fields the fields that the consumer reads
- * @param constants see {@link BatchRun}
  */
 @NullMarked
-public record BatchNode(
-    BatchOperator root,
-    int width,
-    int[] fields,
-    List<Expr> constants,
-    PlanNode rows,
-    BatchProfile profile)
+public record BatchNode(BatchOperator root, int[] fields, BatchProfile profile)
     implements PlanNode {
-  private static final Logger LOG = LoggerFactory.getLogger(BatchNode.class);
+  /** {@code positions} are those of the rows, and are empty if the batch has no conditions. */
+  private record Output(Batch rows, int[] positions) {
+    static final Output EMPTY = new Output(Batch.EMPTY, new int[0]);
+  }
 
   @Override
   public RowSource open(Execution execution) {
-    if (!execution.allowsBatches()) {
-      profile.abandoned("another part of the query fell back");
-      return rows.open(execution);
-    }
     execution.count(StatusCounter.POLARJ_BATCH_RUNS);
+    BatchRun run = new BatchRun(execution, profile);
     try {
-      return run(execution);
-    } catch (Abandoned | NeedsSessionThread | SqlException | EngineException.NotSupported e) {
-      // An error of the query recurs in the row plan, which reports it.
-      execution.session().checkInterrupted();
-      LOG.debug("batch execution was abandoned", e);
-      profile.abandoned(String.valueOf(e.getMessage()));
-      execution.count(StatusCounter.POLARJ_BATCH_FALLBACKS);
-      execution.forbidBatches();
-      return rows.open(execution);
-    }
-  }
-
-  private RowSource run(Execution execution) {
-    Allocation memory = execution.memory().allocateBuffer();
-    try {
-      ConstantWarnings warnings = new ConstantWarnings();
-      Batch result =
-          execution.session().warnings().unlessRaised(() -> compute(execution, warnings, memory));
-      if (result == null) {
-        throw new Abandoned("a warning");
-      }
-      warnings.raise(execution.session().warnings());
-      return new Rows(result, execution, memory);
+      return new Rows(run, run.read(run.open(root, List.of()), this::output));
     } catch (RuntimeException e) {
-      memory.close();
+      run.close();
       throw e;
     }
   }
 
-  private Batch compute(Execution execution, ConstantWarnings warnings, Allocation memory) {
-    Batch result;
-    try (BatchRun run = new BatchRun(execution, constants, warnings, profile)) {
-      result = run.collect(run.open(root, List.of()), width, fields);
-    }
-    return result.kept(fields, memory);
+  private Output output(Batch batch, Worker worker) {
+    int[] positions = new int[worker.conditions().isEmpty() ? 0 : batch.size()];
+    Arrays.setAll(positions, batch::position);
+    Batch kept = batch.kept(fields);
+    worker.keep(kept.heapBytes());
+    return new Output(kept, positions);
   }
 
   private final class Rows implements RowSource {
-    private final Batch batch;
-    private final Execution execution;
-    private final Allocation memory;
-    private int position;
+    private final BatchRun run;
+    private final BatchReader<Output> reader;
+    private Output output = Output.EMPTY;
+    private DeferredConditions conditions = new DeferredConditions();
+    private int row;
 
-    Rows(Batch batch, Execution execution, Allocation memory) {
-      this.batch = batch;
-      this.execution = execution;
-      this.memory = memory;
+    Rows(BatchRun run, BatchReader<Output> reader) {
+      this.run = run;
+      this.reader = reader;
     }
 
     @Override
     public @Nullable Object @Nullable [] next() {
-      execution.tick();
-      return position == batch.size() ? null : batch.row(position++, fields);
+      run.statement().tick();
+      while (row == output.rows.size()) {
+        conditions.raiseAll(run.statement());
+        BatchReader.Item<Output> item = reader.nextItem();
+        if (item == null) {
+          return null;
+        }
+        output = Objects.requireNonNullElse(item.result(), Output.EMPTY);
+        conditions = item.conditions();
+        row = 0;
+      }
+      if (output.positions.length > 0) {
+        conditions.raiseUpTo(output.positions[row], run.statement());
+      }
+      return output.rows.row(row++, fields);
     }
 
     @Override
     public void close() {
-      memory.close();
+      run.close();
     }
   }
 
   @Override
   public String label() {
-    String reason = profile.abandoned();
-    return reason == null ? "Batch execution" : "Batch execution, repeated by rows: " + reason;
+    return "Batch execution";
   }
 
   @Override
-  public List<PlanNode> inputs() {
-    return List.of(rows);
+  public double estimatedRows() {
+    return root.estimatedRows();
   }
 
   @Override
   public List<Operator> shownInputs() {
-    return profile.abandoned() == null
-        ? List.of(profile.view(root))
-        : List.of(profile.view(root), rows);
+    return List.of(profile.view(root));
   }
 }

@@ -5,14 +5,12 @@ import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchRun;
 import io.polarj.sql.batch.pipeline.KeyFilter;
 import io.polarj.sql.batch.pipeline.Pipeline;
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.batch.vector.OutOfWorkMemory;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.memory.Allocation;
-import io.polarj.sql.operator.Execution;
+import io.polarj.sql.batch.vector.Worker;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,20 +27,17 @@ public record BatchProject(BatchOperator input, int[] from, Map<Integer, Kernel>
             .filter(filter -> from[filter.field()] >= 0)
             .map(filter -> filter.on(from[filter.field()]))
             .toList();
-    return run.open(input, below).then(this::project);
+    return run.open(input, below).map(this::project);
   }
 
-  private void project(Batch batch, Execution worker, Consumer<Batch> out) {
-    Allocation memory = worker.memory().allocateBuffer();
-    Abandoned.unlessReserved(memory, (long) Long.BYTES * batch.size() * computed.size());
+  private Batch project(Batch batch, Worker worker) {
+    if (!worker.tryUse((long) Long.BYTES * batch.size() * computed.size()) && batch.size() > 1) {
+      throw new OutOfWorkMemory();
+    }
     Vector[] results = new Vector[from.length];
     computed.forEach((field, kernel) -> results[field] = kernel.eval(batch, worker));
-    out.accept(
-        new Batch(
-            batch.size(),
-            from.length,
-            field -> from[field] >= 0 ? batch.field(from[field]) : results[field]));
-    memory.close();
+    return batch.withFields(
+        from.length, field -> from[field] >= 0 ? batch.field(from[field]) : results[field]);
   }
 
   @Override

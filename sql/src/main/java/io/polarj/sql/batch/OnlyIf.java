@@ -1,29 +1,23 @@
 package io.polarj.sql.batch;
 
-import io.polarj.sql.batch.kernel.Conjunction;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchRun;
 import io.polarj.sql.batch.pipeline.KeyFilter;
 import io.polarj.sql.batch.pipeline.Pipeline;
-import io.polarj.sql.batch.vector.Batch;
-import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.Execution;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Opens its input only if conditions hold that read no field. */
+/** Opens its input only if a condition holds that reads no field. */
 @NullMarked
-public record OnlyIf(BatchOperator input, Conjunction conditions, double estimatedRows)
+public record OnlyIf(BatchOperator input, Expr condition, double estimatedRows)
     implements BatchOperator {
   @Override
   public Pipeline open(BatchRun run, List<KeyFilter> filters) {
-    return conditions
-                .filter(
-                    Batch.computed(1, 0, new int[0], _ -> Vector.integers(new long[1])),
-                    run.local())
-                .size()
-            == 0
-        ? Pipeline.EMPTY
-        : run.open(input, filters);
+    return condition.holds(Execution.NO_ROW, run.statement())
+        ? run.open(input, filters)
+        : Pipeline.EMPTY;
   }
 
   @Override

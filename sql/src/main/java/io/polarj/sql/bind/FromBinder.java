@@ -7,6 +7,7 @@ import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.Materialized;
 import io.polarj.sql.bind.rel.RecursiveUnion;
 import io.polarj.sql.bind.rel.SharedRows;
+import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.OrderedRows;
 import io.polarj.sql.bind.validate.PolarTable;
@@ -123,6 +124,12 @@ final class FromBinder {
       return new FromResult(
           new SharedRows(rows, bind.sharedTables.computeIfAbsent(common, _ -> rows)),
           result.sources());
+    }
+    if (common instanceof ReusedWithItem
+        && SharedRows.returnsGroups(result.rel())
+        && !StoredCalls.in(result.rel())) {
+      RelNode key = bind.sharedTables.computeIfAbsent(common, _ -> result.rel());
+      return new FromResult(SharedRows.ofGroups(result.rel(), key), result.sources());
     }
     return result;
   }

@@ -9,8 +9,8 @@ import io.polarj.sql.metadata.variable.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Supplier;
 
 /** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
 public final class Warnings {
@@ -49,6 +49,7 @@ public final class Warnings {
   private int previousCount;
   private int previousErrors;
   private boolean listed;
+  private Consumer<Entry> diverted;
 
   public Warnings(EvalSettings settings, Allocation memory, LongUnaryOperator withCopies) {
     this.memory = memory;
@@ -104,6 +105,10 @@ public final class Warnings {
   }
 
   public void add(Entry entry) {
+    if (diverted != null) {
+      diverted.accept(entry);
+      return;
+    }
     count++;
     errors += entry.isError() ? 1 : 0;
     if (entries.size() < settings.variable(Variables.MAX_ERROR_COUNT)) {
@@ -146,29 +151,16 @@ public final class Warnings {
     }
   }
 
-  /**
-   * Returns the result of work that raised no condition. Otherwise forgets them and returns null.
-   */
-  public <T> T unlessRaised(Supplier<T> work) {
-    int countBefore = count;
-    int errorsBefore = errors;
-    int entriesBefore = entries.size();
-    long bytesBefore = memory.bytes();
-    try {
-      T result = work.get();
-      return count == countBefore ? result : null;
-    } finally {
-      count = countBefore;
-      errors = errorsBefore;
-      entries.subList(entriesBefore, entries.size()).clear();
-      memory.resize(bytesBefore);
-    }
+  /** Passes all further conditions to {@code target} instead of adding them. Null ends that. */
+  public void divertTo(Consumer<Entry> target) {
+    diverted = target;
   }
 
   private void add(String level, ErrorCode error, Object[] arguments) {
-    count++;
-    if (entries.size() < settings.variable(Variables.MAX_ERROR_COUNT)) {
-      keep(new Entry(level, error.code(), error.message(arguments), error.sqlState(), Map.of()));
+    if (diverted != null || entries.size() < settings.variable(Variables.MAX_ERROR_COUNT)) {
+      add(new Entry(level, error.code(), error.message(arguments), error.sqlState(), Map.of()));
+    } else {
+      count++;
     }
   }
 

@@ -7,10 +7,8 @@ import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.spill.StatementMemory;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
@@ -33,11 +31,8 @@ public class EvalContext {
   private StatementMemory memory;
   private LargeValues largeValues;
 
-  /** Null outside a batch run. */
-  private ConstantWarnings constantWarnings;
-
-  /** The warnings of the constant that a batch run is evaluating, or null. */
-  private List<Warnings.Entry> deferred;
+  /** Null unless a batch is being evaluated. */
+  private DeferredConditions deferred;
 
   public EvalContext(Object[] parameters, QueryContext session) {
     this.parameters = parameters == null ? NONE : parameters;
@@ -53,7 +48,7 @@ public class EvalContext {
     parameters = parent.parameters;
     settings = workerSettings;
     session = null;
-    constantWarnings = parent.constantWarnings;
+    strict = parent.strict;
     outerRows = parent.outerRows.clone();
     memory = parent.memory().fork(workerSettings);
     if (parent.states != null) {
@@ -62,19 +57,12 @@ public class EvalContext {
     }
   }
 
-  /** For the same statement and thread, without the state of {@code parent}'s expressions. */
-  protected EvalContext(EvalContext parent) {
-    this(parent.parameters, parent.session);
-    outerRows = parent.outerRows.clone();
-    memory = parent.memory();
-  }
-
   /** The context that runs the statement's subqueries and receives its warnings. */
   public EvalContext statement() {
     return this;
   }
 
-  /** Called before using state that spans rows. It fails on a worker of a parallel scan. */
+  /** Called before using state that spans rows. It fails on a worker thread. */
   public void requireSessionThread() {}
 
   /** Whether the statement is known to use no stored table. */
@@ -109,7 +97,7 @@ public class EvalContext {
     return settings;
   }
 
-  /** Fails on a worker of a parallel scan, so use {@link #settings} where that suffices. */
+  /** Fails on a worker thread, so use {@link #settings} where that suffices. */
   public QueryContext session() {
     requireSessionThread();
     return session;
@@ -150,7 +138,7 @@ public class EvalContext {
       throw error.with(arguments);
     }
     if (deferred != null) {
-      deferred.add(
+      deferred.warn(
           new Warnings.Entry(
               "Warning", error.code(), error.message(arguments), error.sqlState(), Map.of()));
     } else {
@@ -158,32 +146,28 @@ public class EvalContext {
     }
   }
 
-  /**
-   * Makes this context and its workers collect the warnings of constants, instead of raising them.
-   */
-  public void deferWarningsTo(ConstantWarnings target) {
-    constantWarnings = target;
+  /** Runs work whose warnings go to {@code conditions} instead of the session. */
+  public <T> T deferring(DeferredConditions conditions, Supplier<T> work) {
+    DeferredConditions enclosing = deferred;
+    defer(conditions);
+    try {
+      return work.get();
+    } finally {
+      defer(enclosing);
+    }
+  }
+
+  private void defer(DeferredConditions conditions) {
+    deferred = conditions;
+    if (session != null) {
+      session.warnings().divertTo(conditions == null ? null : conditions::warn);
+    }
   }
 
   /** Like {@link #state}, for the value of a constant, which warns once per statement. */
   public Object constant(Object key, RexNode constant, Supplier<Object> value) {
     return state(
-        key,
-        Object.class,
-        constantWarnings == null || deferred != null ? value : () -> deferring(constant, value));
-  }
-
-  private Object deferring(RexNode constant, Supplier<Object> value) {
-    deferred = new ArrayList<>();
-    try {
-      Object result = value.get();
-      if (!deferred.isEmpty()) {
-        constantWarnings.add(constant, deferred);
-      }
-      return result;
-    } finally {
-      deferred = null;
-    }
+        key, Object.class, deferred == null ? value : () -> deferred.ofConstant(constant, value));
   }
 
   public void memory(StatementMemory statementMemory) {

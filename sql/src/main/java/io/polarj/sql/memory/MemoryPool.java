@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
  * <p>Buffers that can spill compete for half of the limit, and any other request may fill three
  * quarters. The next eighth is open to connections that hold little, and the last one only to users
  * whose connections together hold little. A greedy connection therefore cannot starve the others of
- * its user, and a user with any number of greedy connections cannot starve other users, or their buffers. While the
- * heap is full although the pool is not, only those last two eighths are open.
+ * its user, and a user with any number of greedy connections cannot starve other users, or their
+ * buffers. While the heap is full although the pool is not, only those last two eighths are open.
  */
 @NullMarked
 public final class MemoryPool {

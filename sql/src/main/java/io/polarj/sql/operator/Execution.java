@@ -32,6 +32,7 @@ public final class Execution extends EvalContext implements SearchContext {
   /** Opening the operators and cursors of a subquery costs about as much as this many rows. */
   private static final int SUBQUERY_RUN_WORK = 8;
 
+  private static final int BATCHED_ROWS_PER_ROW = 16;
   private static final int MAX_TICKS_PER_CHECK = 256;
   private static final long CHECK_PERIOD_NANOS = 500_000;
   private static final StatusCounter[] COUNTERS = StatusCounter.values();
@@ -45,13 +46,13 @@ public final class Execution extends EvalContext implements SearchContext {
   private TableActivity activity;
   private int pastTables;
   private boolean parallelScans;
-  private boolean batchesFailed;
   private Object[] slots = NO_ROW;
   private long ticks;
   private int ticksPerCheck = 1;
   private long nextCheckTick = 2;
   private long lastCheckNanos;
   private long subQueryRuns;
+  private long batchedRows;
   private Map<SearchRequest, FullTextSearch> searches;
 
   public Execution(
@@ -70,21 +71,6 @@ public final class Execution extends EvalContext implements SearchContext {
     this.workerCounts = new long[COUNTERS.length];
   }
 
-  private Execution(Execution parent) {
-    super(parent);
-    this.transaction = parent.transaction;
-    this.tables = parent.tables;
-    this.activity = parent.activity;
-    this.pastTables = parent.pastTables;
-    this.parallelScans = parent.parallelScans;
-    this.workerCounts = null;
-  }
-
-  /** For work that may be discarded: it shares no results of subqueries with this execution. */
-  public Execution isolated() {
-    return new Execution(this);
-  }
-
   /** Replaces the first tables with their state at these times, before any row is read. */
   public void openPastTables(List<Expr> times) {
     pastTables = times.size();
@@ -98,17 +84,8 @@ public final class Execution extends EvalContext implements SearchContext {
     parallelScans = true;
   }
 
-  boolean allowsParallelScans() {
+  public boolean allowsParallelScans() {
     return parallelScans;
-  }
-
-  public boolean allowsBatches() {
-    return parallelScans && !batchesFailed;
-  }
-
-  /** The row plan that replaces abandoned batches may have others, which would fail again. */
-  public void forbidBatches() {
-    batchesFailed = true;
   }
 
   /** The execution of one part of a parallel scan. The caller closes its memory. */
@@ -134,6 +111,7 @@ public final class Execution extends EvalContext implements SearchContext {
   void count(StatusCounter counter, long amount) {
     if (workerCounts == null) {
       session().statistics().add(counter, amount);
+      batchedRows += counter == StatusCounter.POLARJ_ROWS_EXAMINED ? amount : 0;
     } else {
       workerCounts[counter.ordinal()] += amount;
     }
@@ -153,7 +131,7 @@ public final class Execution extends EvalContext implements SearchContext {
 
   public void addCounts(Execution worker) {
     for (int i = 0; i < COUNTERS.length; i++) {
-      session().statistics().add(COUNTERS[i], worker.workerCounts[i]);
+      count(COUNTERS[i], worker.workerCounts[i]);
     }
   }
 
@@ -200,7 +178,7 @@ public final class Execution extends EvalContext implements SearchContext {
 
   /** The work done so far, in rows. */
   public long work() {
-    return ticks + subQueryRuns * SUBQUERY_RUN_WORK;
+    return ticks + subQueryRuns * SUBQUERY_RUN_WORK + batchedRows / BATCHED_ROWS_PER_ROW;
   }
 
   public Object slot(int number) {

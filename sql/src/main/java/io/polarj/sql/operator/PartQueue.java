@@ -29,7 +29,6 @@ public final class PartQueue<R> implements AutoCloseable {
     private boolean started;
     private boolean finished;
     private R result;
-    private Throwable failure;
 
     private Part(Function<Execution, R> task, Execution worker) {
       this.task = task;
@@ -43,11 +42,6 @@ public final class PartQueue<R> implements AutoCloseable {
     /** Null if the worker gave up. */
     public R result() {
       return result;
-    }
-
-    /** Why the worker gave up, or null. */
-    public Throwable failure() {
-      return failure;
     }
 
     public void release() {
@@ -143,21 +137,18 @@ public final class PartQueue<R> implements AutoCloseable {
 
   private void run(Part<R> part) {
     R result = null;
-    Throwable failure = null;
     try {
       result = StoredRowMemory.reading(memory, () -> part.task.apply(part.worker));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A real error recurs when the session's thread repeats the part, and is reported there.
       LOG.debug("a worker gave up a part of a scan", e);
-      failure = e;
     } finally {
-      finish(part, result, failure);
+      finish(part, result);
     }
   }
 
-  private synchronized void finish(Part<R> part, R result, Throwable failure) {
+  private synchronized void finish(Part<R> part, R result) {
     part.result = result;
-    part.failure = failure;
     part.finished = true;
     notifyAll();
   }

@@ -1,15 +1,14 @@
 package io.polarj.sql.operator;
 
-/** An operator that is a stateless {@link Stage}, and so can run in a parallel scan. */
-public interface RowWiseNode extends StagedNode, Stage {
-  @Override
-  default Stage newStage() {
-    return this;
-  }
+/** An operator that turns each input row into output rows, whatever the other input rows are. */
+public interface RowWiseNode extends PlanNode {
+  PlanNode input();
+
+  /** Closing the result closes {@code rows}. */
+  RowSource over(RowSource rows, Execution execution);
 
   @Override
   default RowSource open(Execution execution) {
-    RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
-    return parallel != null ? parallel : over(input().open(execution), execution);
+    return over(input().open(execution), execution);
   }
 }

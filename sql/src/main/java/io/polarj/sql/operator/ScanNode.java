@@ -4,8 +4,7 @@ package io.polarj.sql.operator;
 public record ScanNode(TableAccess access) implements PlanNode {
   @Override
   public RowSource open(Execution execution) {
-    RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
-    return parallel != null ? parallel : access.open(execution, Execution.NO_ROW);
+    return access.open(execution, Execution.NO_ROW);
   }
 
   @Override

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -92,11 +91,6 @@ public record TableAccess(
     return union.isEmpty()
         ? List.of(index)
         : union.stream().map(TableAccess::index).distinct().toList();
-  }
-
-  /** Whether {@link #scan} can read the rows. */
-  boolean scansOneIndex() {
-    return type != AccessType.POINT && type != AccessType.UNION && !repeatsRows();
   }
 
   /** Whether the ranges can hold several entries of one row. */
@@ -185,13 +179,6 @@ public record TableAccess(
 
   Savepoint savepoint(Execution execution) {
     return updates ? execution.transaction().savepoint() : null;
-  }
-
-  /** Reads a part that {@link Scan#splitOff} has returned. */
-  RowSource part(Execution execution, RowCursor cursor) {
-    Scan scan = new Scan(execution, Execution.NO_ROW, () -> null, reverse, null);
-    scan.cursor = cursor;
-    return scan;
   }
 
   /** The first matching row of ranges that are in index order, or null. */
@@ -353,8 +340,6 @@ public record TableAccess(
     private final Savepoint opened;
     private Predicate<Row> wanted;
     private RowCursor cursor;
-    private long pauseInterval = Long.MAX_VALUE;
-    private long rowsSincePause;
     private long rowsOfCursor;
 
     Scan(
@@ -369,21 +354,6 @@ public record TableAccess(
     /** Drops the matching rows that fail this test, and keeps their locks. */
     void returnOnly(Predicate<Row> test) {
       wanted = test;
-    }
-
-    /** Makes {@link #next} also return null after this many stored rows of one range. */
-    void pauseEvery(long rows) {
-      pauseInterval = rows;
-    }
-
-    /** After {@link #next} has returned null: whether it can continue. */
-    boolean paused() {
-      return cursor != null;
-    }
-
-    /** See {@link RowCursor#splitOff}. Only while the scan is paused. */
-    Supplier<RowCursor> splitOff() {
-      return cursor.splitOff();
     }
 
     private RowCursor open(KeyRange range) {
@@ -404,15 +374,10 @@ public record TableAccess(
             return null;
           }
           cursor = open(range);
-          rowsSincePause = 0;
           if (updates) {
             cursor.skipRowsWrittenSince(opened);
             cursor.readSemiConsistently(committed -> matching(committed, outer, execution) != null);
           }
-        }
-        if (rowsSincePause++ == pauseInterval) {
-          rowsSincePause = 0;
-          return null;
         }
         int locks = locks(execution);
         Row row = cursor.next();

@@ -1,6 +1,7 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.expr.aggregate.Aggregates;
+import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
 import io.polarj.sql.operator.aggregate.OrderedAggregateNode;
@@ -169,6 +170,14 @@ final class AggregatePlanner {
     Planned input =
         planner.plan(
             aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
+    BatchMode mode = planner.context().batchMode();
+    if (mode == BatchMode.FORCED
+        || (mode == BatchMode.ON && planner.context().queryCost().work(input) >= NEGLIGIBLE_COST)) {
+      Planned ofGroups = RollupOfGroups.plan(planner, aggregate);
+      if (ofGroups != null) {
+        return planner.filtered(ofGroups, request.conditions());
+      }
+    }
     PlanNode sorted =
         input.ordered()
             ? input.node()

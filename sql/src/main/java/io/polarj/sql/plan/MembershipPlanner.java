@@ -13,6 +13,7 @@ import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.estimate.SubQueryPlanner;
+import io.polarj.sql.plan.join.Decorrelated;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.Correlation;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
@@ -34,13 +35,13 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
  */
 final class MembershipPlanner {
   /** A run that costs no more than this is never worth replacing. */
-  private static final double CHEAP_RUN = 30;
+  static final double CHEAP_RUN = 30;
 
   /** A run must cost less than this share of the alternative, or it does not use an index. */
   private static final double NARROW_RUN = 0.75;
 
   /** The share of the materialization's cost that probes may use up before it happens. */
-  private static final double PROBE_BUDGET = 0.5;
+  static final double PROBE_BUDGET = 0.5;
 
   private record Option(Planned planned, Expr expr) {
     boolean narrowerThan(Option other) {
@@ -130,7 +131,7 @@ final class MembershipPlanner {
 
   /** One hash table for all outer rows, or null if the correlation does not allow it. */
   private Option grouped() {
-    Decorrelated decorrelated = Decorrelated.of(subQuery, subQueries.outer());
+    Decorrelated decorrelated = Decorrelated.byKeys(subQuery, subQueries.outer());
     if (decorrelated == null) {
       return null;
     }

@@ -71,7 +71,7 @@ public final class QueryPlanner extends LevelPlanner {
     Planned planned =
         new QueryPlanner(context, Set.of(), false)
             .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs));
-    context.recordCost(context.queryCost().of(planned, context.subQueryPlans()));
+    context.recordCost(context.queryCost().work(planned, context.subQueryPlans()));
     return planned.node();
   }
 

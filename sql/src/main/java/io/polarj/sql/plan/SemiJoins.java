@@ -12,6 +12,7 @@ import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.join.Decorrelated;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import io.polarj.sql.plan.rewrite.SubQueryBody;
@@ -86,8 +87,8 @@ final class SemiJoins {
     Decorrelated correlation =
         (subQuery.getOperands().size() > 1 || forced)
                 && References.freeVariables(subQuery.rel).isEmpty()
-            ? new Decorrelated(subQuery.rel, List.of())
-            : Decorrelated.of(subQuery, planner.compilation().outer());
+            ? new Decorrelated(subQuery.rel, List.of(), List.of())
+            : Decorrelated.byKeys(subQuery, planner.compilation().outer());
     if (correlation == null) {
       return null;
     }
@@ -98,7 +99,7 @@ final class SemiJoins {
     }
     return keys.stream().anyMatch(key -> key.left() instanceof RexInputRef)
             && keys.stream().allMatch(EqualityKey::groupsAsItCompares)
-        ? new Candidate(subQuery, new Decorrelated(correlation.rel(), keys), forced)
+        ? new Candidate(subQuery, new Decorrelated(correlation.rel(), keys, List.of()), forced)
         : null;
   }
 

@@ -53,7 +53,7 @@ public final class SubQueries implements SubQueryPlanner {
     return switch (subQuery.getKind()) {
       case SCALAR_QUERY ->
           scalars.computeIfAbsent(
-              subQuery, _ -> rows(subQuery.rel, explained(subQuery, 2)).scalar());
+              subQuery, _ -> new ScalarPlanner(context, this, subQuery).compile());
       case EXISTS -> new MembershipPlanner(context, this, subQuery, List.of(), false).compile();
       case IN -> in(subQuery, values, true);
       case SOME, ALL ->
@@ -100,7 +100,7 @@ public final class SubQueries implements SubQueryPlanner {
   }
 
   /** Plans a subquery that has only one strategy. */
-  private Planned explained(RexSubQuery subQuery, double rowsRead) {
+  Planned explained(RexSubQuery subQuery, double rowsRead) {
     Planned planned = plan(subQuery.rel, rowsRead);
     boolean once = References.freeVariables(subQuery.rel).isEmpty();
     context.explain(subQuery, once ? null : planned, once ? planned : null);

@@ -106,7 +106,8 @@ public final class KeyTable implements AutoCloseable {
     return (int) entry - 1;
   }
 
-  boolean inMemory() {
+  /** Other threads can search a table that is in memory and no longer changes. */
+  public boolean inMemory() {
     return keys.inMemory() && slots.inMemory();
   }
 

@@ -52,11 +52,6 @@ public final class RowMultimap implements AutoCloseable {
     return rows.get(position);
   }
 
-  /** Other threads can read a multimap that is in memory and no longer changes. */
-  public boolean inMemory() {
-    return keys.inMemory() && rows.inMemory() && ends.inMemory() && links.inMemory();
-  }
-
   @Override
   public void close() {
     try (keys;

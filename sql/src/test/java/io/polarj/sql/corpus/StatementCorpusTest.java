@@ -101,16 +101,20 @@ class StatementCorpusTest {
     batches.define("polarj_batch_execution", BatchMode.FORCED);
     return Corpus.files().stream()
         .filter(file -> all || QUERY_FILES.matcher(file.getFileName().toString()).find())
-        .map(file ->
-            DynamicTest.dynamicTest(
-                file.getFileName() + " on batches",
-                () ->
-                    compare(
-                        batches.port(),
-                        StatementCorpusTest::followsFromPlan,
-                        file,
-                        false,
-                        line -> line)))
+        .flatMap(file ->
+            Stream.of(1L << 28, 0L)
+                .map(memory ->
+                    DynamicTest.dynamicTest(
+                        file.getFileName() + " on batches" + (memory == 0 ? " without memory" : ""),
+                        () -> {
+                          batches.define("polarj_work_memory", memory);
+                          compare(
+                              batches.port(),
+                              StatementCorpusTest::followsFromPlan,
+                              file,
+                              false,
+                              line -> line);
+                        })))
         .onClose(batches::close);
   }
 

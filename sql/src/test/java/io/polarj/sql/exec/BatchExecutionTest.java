@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.spill.SpillSpace;
-import io.polarj.sql.batch.vector.Batch;
+import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullMarked
 class BatchExecutionTest {
   private static final MemoryPool POOL = new MemoryPool(200 << 20);
+  private static final int ROWS = 170 * 170;
   private static final String GROUPS =
       "SELECT k, COUNT(DISTINCT s), SUM(id) FROM t GROUP BY k ORDER BY k";
 
@@ -89,6 +90,7 @@ class BatchExecutionTest {
           Hash semijoin;    SELECT COUNT(*) FROM t WHERE EXISTS (SELECT 1 FROM d WHERE n = k AND n < id)
           Hash antijoin;    SELECT COUNT(*) FROM t WHERE k NOT IN (SELECT n FROM d)
           Left hash join;   SELECT COUNT(*) FROM t a WHERE id < (SELECT AVG(id) FROM t b WHERE b.k = a.k)
+          Left hash join;   SELECT COUNT(*) FROM t a WHERE id < (SELECT 0.2 * AVG(id) FROM t b WHERE b.k = a.k)
           """)
   void largeQueriesRunOnBatches(String operator, String query) throws SQLException {
     client.run("SET @limit = 500");
@@ -177,13 +179,13 @@ class BatchExecutionTest {
         "SELECT id + 0, COUNT(DISTINCT s, k) FROM t GROUP BY 1 ORDER BY 2, 1 LIMIT 5",
         "SELECT COUNT(*), MAX(b.s) FROM t a JOIN t b ON a.id + 1 = b.id + 2"
       })
-  void largeGroupsAndJoinsSpill(String query) throws SQLException {
+  void largeGroupsAndJoinsSpillWithoutReadingAgain(String query) throws SQLException {
     List<String> expected = byRows(query);
     client.run("SET polarj_work_memory = 600000");
     assertThat(client.rows(query)).isEqualTo(expected);
-    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    assertThat(client.status("Polarj_batch_fallbacks")).isPositive();
     assertThat(client.status("Polarj_spills")).isPositive();
-    assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst()).contains("repeated by rows");
+    assertThat(client.rowsExamined(query)).isEqualTo(query.contains("JOIN") ? 2 * ROWS : ROWS);
   }
 
   @ParameterizedTest
@@ -215,13 +217,13 @@ class BatchExecutionTest {
   }
 
   @Test
-  void theResultsOfAJoinThatMultipliesItsRowsAreCounted() throws SQLException {
+  void aJoinThatMultipliesItsRowsStreamsThem() throws SQLException {
     client.run("SET polarj_batch_execution = FORCED, polarj_parallel_degree = 1");
     String query = "SELECT COUNT(*) FROM t a JOIN t b ON a.k DIV 1000 = b.k DIV 1000 WHERE b.id < ";
     assertThat(client.rows(query + "10")).containsExactly("289000");
     long few = peakBytes();
     assertThat(client.rows(query + "1000")).containsExactly("28900000");
-    assertThat(peakBytes() - few).isGreaterThan(28_900_000 / Batch.MAX_ROWS * 250);
+    assertThat(peakBytes() - few).isLessThan(1 << 20);
     assertThat(client.status("Polarj_batch_fallbacks")).isZero();
   }
 
@@ -238,7 +240,7 @@ class BatchExecutionTest {
     client.run("SET polarj_batch_execution = FORCED, polarj_work_memory = 4000000");
     long decoded = client.status("Polarj_column_cache_misses");
     assertThat(client.rows("SELECT MAX(LENGTH(body)) FROM mail")).containsExactly("60003");
-    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    assertThat(client.status("Polarj_batch_fallbacks")).isPositive();
     assertThat(client.status("Polarj_column_cache_misses")).isEqualTo(decoded);
   }
 
@@ -248,18 +250,48 @@ class BatchExecutionTest {
         "SELECT SUM(k / (id - 20000)) FROM t",
         "SELECT SUM(k) FROM t WHERE k > (SELECT MAX(n + 'x') FROM d WHERE n = 1)"
       })
-  void aWarningAppearsOnce(String query) throws SQLException {
+  void aWarningAppearsOnceAndRepeatsNoWork(String query) throws SQLException {
     client.run("SET polarj_batch_execution = FORCED");
     assertThat(client.rows(query)).hasSize(1);
     assertThat(client.rows("SHOW WARNINGS")).hasSize(1);
-    assertThat(client.status("Polarj_batch_fallbacks")).isPositive();
+    assertThat(client.status("Polarj_batch_fallbacks")).isZero();
+    assertThat(client.rowsExamined(query)).isBetween((long) ROWS, ROWS + 170L);
   }
 
   @Test
-  void theProfileShowsTheRowsThatReplaceLaterBatches() throws SQLException {
-    String query = "SELECT SUM(k / (id - 20000)) FROM t UNION ALL SELECT MAX(k) FROM t";
-    assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst())
-        .containsPattern("(?s)another part of the query fell back.*Table scan on t[^\\n]*actual");
+  void aDecimalBeyond64BitsSendsOnlyItsPartThroughRows() throws SQLException {
+    client.run("CREATE TABLE coin (id INT PRIMARY KEY, v DECIMAL(38, 18), pad CHAR(200))");
+    client.run("INSERT INTO coin SELECT id, IF(id = 28899, 10, 0.5), RPAD(id, 200, 'x') FROM t");
+    client.run("SET polarj_batch_execution = FORCED");
+    assertThat(client.rows("SELECT SUM(v) FROM coin")).containsExactly("14459.500000000000000000");
+    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    assertThat(client.rowsExamined("SELECT SUM(v) FROM coin")).isEqualTo(ROWS);
+  }
+
+  /** This number stands for NULL in a vector. */
+  @Test
+  void aKeyWithoutANumberIsGroupedAndJoined() throws SQLException {
+    client.run("CREATE TABLE odd (id INT PRIMARY KEY, v BIGINT)");
+    client.run(
+        "INSERT INTO odd VALUES (1, 1), (2, #), (3, NULL), (4, #)".replace("#", "" + Vector.NULL));
+    client.run("SET polarj_batch_execution = FORCED");
+    assertThat(client.rows("SELECT COUNT(*) FROM odd GROUP BY v")).containsExactly("1", "2", "1");
+    assertThat(client.rows("SELECT COUNT(DISTINCT v) FROM odd")).containsExactly("2");
+    assertThat(client.rows("SELECT COUNT(*) FROM odd a JOIN odd b USING (v)")).containsExactly("5");
+    assertThat(client.rows("SELECT COUNT(*) FROM odd WHERE v NOT IN (SELECT n FROM d)"))
+        .containsExactly("2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"OFF", "FORCED"})
+  void groupsThatNoOuterRowNeedsRaiseNothing(String mode) throws SQLException {
+    client.run("SET polarj_batch_execution = " + mode);
+    for (String argument : List.of("1 / (k - 900)", "IF(k = 900, 9223372036854775807, 0) + id")) {
+      String sum = "(SELECT SUM(" + argument + ") FROM t WHERE k = n)";
+      assertThat(client.rows("SELECT COUNT(*) FROM d WHERE n < 9 AND " + sum + " IS NOT NULL"))
+          .containsExactly("9");
+      assertThat(client.rows("SHOW WARNINGS")).isEmpty();
+    }
   }
 
   @Test

@@ -146,6 +146,7 @@ class LongValuesTest {
   void parallelScansSkipUnusedValues() {
     load("");
     db.run("SET polarj_parallel_degree = 4, cte_max_recursion_depth = 20000");
+    db.run("SET polarj_batch_execution = FORCED");
     db.run(
         "INSERT INTO t WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 12000) SELECT -i, '', 's', 0, 0 FROM n");
     assertReadsFewerPages(engine, db, "SELECT SUM(v) FROM t", 2 * MAX_PAGES);

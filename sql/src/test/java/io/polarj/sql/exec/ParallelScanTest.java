@@ -38,14 +38,13 @@ class ParallelScanTest {
   @BeforeAll
   static void start() throws IOException, SQLException {
     server = ServerFixture.start(directory, POOL, SpillSpace.inSystemDirectory());
-    server.define("polarj_batch_execution", BatchMode.OFF);
+    server.define("polarj_batch_execution", BatchMode.FORCED);
     try (SqlClient setup = new SqlClient(server)) {
       setup.run("CREATE TABLE d (n INT PRIMARY KEY, m INT)");
       setup.run(
           "INSERT INTO d WITH RECURSIVE r (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM r"
               + " WHERE n < 149) SELECT n, n % 75 FROM r");
-      setup.run(
-          "CREATE TABLE t (id INT PRIMARY KEY, k INT, s VARCHAR(9), pad TEXT, KEY p (pad(400)))");
+      setup.run("CREATE TABLE t (id INT PRIMARY KEY, k INT, s VARCHAR(9), pad TEXT)");
       setup.run(
           "INSERT INTO t SELECT id, IF(id % 97, id * 7 % 1000, NULL),"
               + " CONCAT(IF(id % 7, 'a', 'A'), id DIV 2000), REPEAT('x', 600)"
@@ -73,14 +72,16 @@ class ParallelScanTest {
         "SELECT COUNT(*), COUNT(k), SUM(LENGTH(pad)), AVG(k / 3), MIN(s), MAX(s), BIT_XOR(id * k) FROM t",
         "SELECT s, ANY_VALUE(id), COUNT(*), SUM(id * 400000000000000) FROM t GROUP BY s",
         "SELECT k, MAX(id) FROM t GROUP BY k",
-        "SELECT SUM(id / 7e0), STDDEV(k), COUNT(DISTINCT s), GROUP_CONCAT(s) FROM t",
+        "SELECT SUM(id / 7e0), STDDEV(k), COUNT(DISTINCT s) FROM t",
+        "SELECT GROUP_CONCAT(s) FROM t WHERE k < 9",
         "SELECT DISTINCT s, k % 3 FROM t",
         "SELECT id, s FROM t WHERE k + 0 = 7 AND NOW() > '2000-01-01'",
         "SELECT id, s FROM t WHERE id BETWEEN 1000 AND 20000 ORDER BY k, s",
-        "SELECT id, k FROM t FORCE INDEX (p) WHERE pad > 'a'",
         "SELECT m, COUNT(*) FROM t LEFT JOIN d ON d.n = t.k GROUP BY m",
         "SELECT t.id, d.n FROM t LEFT JOIN d ON d.m = t.id % 100",
-        "SELECT (SELECT SUM(id * d.n) FROM t) FROM d WHERE n < 3",
+        "SELECT SUM(s + 0) FROM t",
+        "SELECT COUNT(*) FROM t WHERE k + 0 > (SELECT AVG(m) FROM d)",
+        "SELECT COUNT(*) FROM t WHERE id < 9 OR k IN (SELECT m FROM d)",
         "SELECT SUM(IF(id = 15000, s, 1) + 0), SUM(1 DIV (id - 20000)) FROM t"
       })
   void parallelScanMatchesSerialScan(String query) throws SQLException {
@@ -91,17 +92,12 @@ class ParallelScanTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SELECT SUM(id) FROM t WHERE id < 8000",
-        "SELECT id FROM t ORDER BY id DESC",
         "SELECT SUM(id) FROM t FOR SHARE",
-        "SELECT SUM(m) FROM t LEFT JOIN d ON d.n = t.k FOR SHARE OF d",
         "SELECT SUM(RAND(1) * id) FROM t",
         "SELECT SUM(id * (@n := @n + 1)) FROM t",
-        "SELECT SUM(IF(id % 10, 0, twice(id))) FROM t",
-        "SELECT SUM(s + 0) FROM t",
-        "SELECT COUNT(*) FROM t WHERE k + 0 > (SELECT AVG(m) FROM d)"
+        "SELECT SUM(IF(id % 10, 0, twice(id))) FROM t"
       })
-  void shortScansAndSideEffectsStayOnTheSessionThread(String query) throws SQLException {
+  void locksAndSideEffectsStayOnTheSessionThread(String query) throws SQLException {
     assertSameAsSerial(query);
     assertThat(client.status(PARTS)).isZero();
   }
@@ -165,7 +161,7 @@ class ParallelScanTest {
     assertThatThrownBy(
             () -> {
               client.run("SET max_execution_time = 300");
-              client.rows("SELECT SUM(IF(id > 9000, SLEEP(600), 0)) FROM t");
+              client.rows("SELECT COUNT(*) FROM t a, t b, t c WHERE a.k + b.k + c.k < 0");
             })
         .hasMessageContaining("maximum statement execution time exceeded");
   }

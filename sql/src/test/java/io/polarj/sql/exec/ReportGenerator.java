@@ -203,7 +203,9 @@ final class ReportGenerator {
     aliases = enclosing;
     String correlated = from + " AND " + equality(outer, "s");
     String not = pick("", "NOT ");
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(8)) {
+      case 6 -> "(" + condition(0) + " OR " + subQuery(table) + ")";
+      case 7 -> not + "EXISTS (SELECT 1" + from + " AND s.id < 40 AND s.i1 > " + outer + ".i1)";
       case 0 -> not + "EXISTS (SELECT *" + correlated + ")";
       case 1 -> not + "EXISTS (SELECT 1" + correlated + " AND s.i1 < " + outer + ".i1)";
       case 2 ->
@@ -217,7 +219,7 @@ final class ReportGenerator {
       default ->
           outer
               + ".d1 <= (SELECT "
-              + pick("MAX(s.d1)", "0.5 * AVG(s.i1)", "COUNT(*)")
+              + pick("MAX(s.d1)", "0.5 * AVG(s.i1)", "COUNT(*)", "3 * COUNT(s.i1) + 1")
               + correlated
               + ")";
     };
@@ -259,11 +261,20 @@ final class ReportGenerator {
     return new Report(sql, false);
   }
 
+  /** A table, or a union with its columns. */
+  private String source(List<String> tables) {
+    return random.nextInt(5) > 0
+        ? pick(tables)
+        : "(SELECT * FROM %s WHERE id %% 2 = 0 UNION ALL SELECT * FROM %s WHERE id %% 2 = 1)"
+            .formatted(pick(tables), pick(tables));
+  }
+
   Report report(List<String> tables) {
     int count = random.nextBoolean() ? 1 : 1 + random.nextInt(3);
     boolean subQuery = random.nextInt(4) == 0;
     joins = count > 1 || subQuery;
-    StringBuilder from = new StringBuilder(" FROM " + pick(tables) + " a0");
+    StringBuilder from =
+        new StringBuilder(" FROM " + (joins ? source(tables) : pick(tables)) + " a0");
     aliases = List.of("a0");
     for (int i = 1; i < count; i++) {
       String on = equality(pick(aliases), "a" + i);
@@ -281,7 +292,19 @@ final class ReportGenerator {
     String aggregates = aggregate() + ", " + aggregate();
     String ids = aliases.stream().map(alias -> alias + ".id").collect(Collectors.joining(", "));
     String limit = " LIMIT " + pick("1", "10", "3, 20");
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(joins ? 10 : 7)) {
+      case 7 ->
+          new Report(
+              "SELECT %s, %s, %s%s GROUP BY 1, 2 WITH ROLLUP"
+                  .formatted(key(), key(), aggregates, from),
+              false);
+      case 8 ->
+          new Report(
+              "WITH g (k, n) AS (SELECT %s, COUNT(*)%s GROUP BY 1) SELECT k, n, (SELECT COUNT(*) FROM g b WHERE b.n = a.n) FROM g a"
+                  .formatted(key(), from),
+              false);
+      case 9 ->
+          new Report("SELECT %s, RANK() OVER (ORDER BY %s)%s".formatted(ids, key(), from), false);
       case 0, 1 -> new Report("SELECT " + aggregates + from, true);
       case 2 -> new Report("SELECT " + key() + ", " + aggregates + from + " GROUP BY 1", false);
       case 3 ->

@@ -169,6 +169,7 @@ class FlashbackSqlTest {
   void largeTablesAreReadInParallelAndRestoredThroughDisk() throws SQLException {
     sql.run(
         "SET cte_max_recursion_depth = 20000, polarj_parallel_degree = 3",
+        "SET polarj_batch_execution = FORCED",
         "CREATE TABLE big (id INT PRIMARY KEY, pad TEXT)",
         "INSERT INTO big WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE n < 20000)"
             + " SELECT n, REPEAT('x', 600) FROM r",

@@ -1,12 +1,11 @@
 package io.polarj.sql.batch.aggregate;
 
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.expr.aggregate.Accumulator;
 import io.polarj.sql.expr.aggregate.Aggregation;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,36 +21,37 @@ final class Accumulators implements GroupStates {
   private final Aggregation aggregation;
   private final boolean firstRowDecides;
   private final Execution context;
-  private final Allocation memory;
   private final List<Accumulator> accumulators = new ArrayList<>();
 
   Accumulators(Aggregation aggregation, boolean firstRowDecides, Execution context) {
     this.aggregation = aggregation;
     this.firstRowDecides = firstRowDecides;
     this.context = context;
-    this.memory = context.memory().allocateBuffer();
   }
 
   @Override
-  public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Allocation partMemory) {
+  public Partial reduce(List<Vector> arguments, Groups groups, Worker worker) {
     if (firstRowDecides) {
       List<Vector> first =
-          arguments.stream().map(each -> each.take(groups.firstRows()).kept(partMemory)).toList();
+          arguments.stream().map(each -> each.take(groups.firstRows()).kept(worker::keep)).toList();
       return into -> add(first, group -> into[group]);
     }
-    if (!aggregation.mergeable()) {
-      List<Vector> all = arguments.stream().map(each -> each.kept(partMemory)).toList();
-      return into -> add(all, row -> into[groups.ids()[row]]);
-    }
-    Abandoned.unlessReserved(partMemory, aggregation.stateBytes() * groups.count());
-    List<Accumulator> own = Stream.generate(aggregation).limit(groups.count()).toList();
-    add(arguments, row -> own.get(groups.ids()[row]), worker);
-    return into -> {
-      for (int group = 0; group < own.size(); group++) {
-        accumulators.get(into[group]).merge(own.get(group), context);
+    if (aggregation.mergeable()) {
+      Worker.Mark mark = worker.mark();
+      worker.keep(aggregation.stateBytes() * groups.count());
+      List<Accumulator> own = Stream.generate(aggregation).limit(groups.count()).toList();
+      add(arguments, row -> own.get(groups.ids()[row]), worker.execution());
+      if (!worker.conditions().recurSince(mark.conditions())) {
+        return into -> {
+          for (int group = 0; group < own.size(); group++) {
+            accumulators.get(into[group]).merge(own.get(group), context);
+          }
+        };
       }
-    };
+      worker.undo(mark);
+    }
+    List<Vector> all = arguments.stream().map(each -> each.kept(worker::keep)).toList();
+    return into -> add(all, row -> into[groups.ids()[row]]);
   }
 
   void add(List<Vector> arguments, IntUnaryOperator groupOfRow) {
@@ -69,15 +69,13 @@ final class Accumulators implements GroupStates {
     }
   }
 
-  /** The accumulators are reserved when they are created. */
   @Override
   public long bytesPerGroup() {
-    return 0;
+    return aggregation.stateBytes();
   }
 
   @Override
   public void resize(int groups) {
-    Abandoned.unlessReserved(memory, aggregation.stateBytes() * (groups - accumulators.size()));
     while (accumulators.size() < groups) {
       accumulators.add(aggregation.get());
     }

@@ -46,9 +46,9 @@ public record Call(
     if (isSum() && NumericTypes.isApproximate(type)) {
       return new DoubleSums(name.equals("AVG"));
     }
-    Accumulators boxed = new Accumulators(aggregation, name.equals("ANY_VALUE"), run.local());
+    Accumulators boxed = new Accumulators(aggregation, name.equals("ANY_VALUE"), run.statement());
     return (name.equals("MIN") || name.equals("MAX")) && Form.ofColumn(type) != null
-        ? new Extremes(type, name.equals("MIN") ? -1 : 1, boxed)
+        ? new Extremes(type, name.equals("MIN") ? -1 : 1, boxed, run.allocateBuffer())
         : boxed;
   }
 }

@@ -1,9 +1,8 @@
 package io.polarj.sql.batch.aggregate;
 
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.operator.Execution;
 import java.util.Arrays;
 import java.util.List;
@@ -15,9 +14,8 @@ final class Counts implements GroupStates {
   private long[] counts = {};
 
   @Override
-  public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
-    Abandoned.unlessReserved(memory, (long) Integer.BYTES * groups.count());
+  public Partial reduce(List<Vector> arguments, Groups groups, Worker worker) {
+    worker.keep((long) Integer.BYTES * groups.count());
     int[] ids = groups.ids();
     long[][] required = arguments.stream().map(Vector::numbers).toArray(long[][]::new);
     int[] own = new int[groups.count()];

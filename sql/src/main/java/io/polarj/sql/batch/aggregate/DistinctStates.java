@@ -2,55 +2,57 @@ package io.polarj.sql.batch.aggregate;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.batch.pipeline.BatchRun;
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.KeyCoder;
 import io.polarj.sql.batch.vector.LongTable;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.spill.HashKey;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** An aggregate with DISTINCT: passes on the first row of each group with the same arguments. */
 @NullMarked
 final class DistinctStates implements GroupStates {
   private final GroupStates inner;
-  private final List<KeyCoder> coders;
   private final BatchRun run;
 
-  /** Each group's number with its arguments. */
-  private final LongTable seen;
+  /** The arguments with the number of their group. */
+  private final GroupNumbers seen;
+
+  /** Those that came after {@link #seen} was full. It can spill. */
+  private @Nullable KeyTable seenLater;
 
   DistinctStates(GroupStates inner, List<ColumnType> types, BatchRun run) {
-    Allocation memory = run.allocateBuffer();
     this.inner = inner;
     this.run = run;
-    this.coders = types.stream().map(type -> KeyCoder.of(type, run.local().memory())).toList();
     this.seen =
-        new LongTable(types.size() + 1, 0, bytes -> Abandoned.unlessReserved(memory, bytes));
+        new GroupNumbers(Stream.concat(types.stream(), Stream.of(MySqlTypes.BIGINT)).toList(), run);
   }
 
   @Override
-  public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
+  public Partial reduce(List<Vector> arguments, Groups groups, Worker worker) {
     Vector ids = numbers(groups.ids());
     List<Vector> withGroup = Stream.concat(arguments.stream(), Stream.of(ids)).toList();
     int[] rows = Groups.of(ids.size(), withGroup).firstRows();
-    Vector groupOfRow = ids.take(rows).kept(memory);
-    List<Vector> distinct = arguments.stream().map(each -> each.take(rows).kept(memory)).toList();
-    List<KeyCoder.Prepared> keys = new ArrayList<>();
-    for (int i = 0; i < distinct.size(); i++) {
-      keys.add(coders.get(i).prepare(distinct.get(i), memory));
-    }
+    Vector groupOfRow = ids.take(rows).kept(worker::keep);
+    List<Vector> distinct =
+        arguments.stream().map(each -> each.take(rows).kept(worker::keep)).toList();
+    List<KeyCoder.Prepared> keys = seen.prepare(distinct, worker);
     return into -> {
       long[] numbers = new long[rows.length];
       Arrays.setAll(numbers, row -> into[(int) groupOfRow.numbers()[row]]);
-      merge(Vector.integers(numbers), distinct, keys);
+      try (Worker merging = new Worker(run.statement())) {
+        merge(Vector.integers(numbers), distinct, keys, merging);
+      }
     };
   }
 
@@ -58,23 +60,45 @@ final class DistinctStates implements GroupStates {
     return Vector.integers(IntStream.of(ids).asLongStream().toArray());
   }
 
-  private void merge(Vector groupOfRow, List<Vector> arguments, List<KeyCoder.Prepared> keys) {
-    List<long[]> columns = new ArrayList<>(List.of(groupOfRow.numbers()));
-    keys.forEach(key -> columns.add(key.intern()));
-    int known = seen.size();
-    int[] fresh = Groups.firstRows(seen.intern(groupOfRow.size(), columns), known, seen.size());
+  private void merge(
+      Vector groupOfRow, List<Vector> arguments, List<KeyCoder.Prepared> keys, Worker worker) {
+    List<KeyCoder.Prepared> withGroup = new ArrayList<>(keys);
+    withGroup.add(seen.prepare(keys.size(), groupOfRow, worker));
+    int[] fresh = unseen(groupOfRow.size(), withGroup);
     if (fresh.length == 0) {
       return;
     }
     Vector numbers = groupOfRow.take(fresh);
     Groups groups = Groups.of(fresh.length, List.of(numbers));
-    Allocation memory = run.allocateBuffer();
     inner
-        .reduce(
-            arguments.stream().map(each -> each.take(fresh)).toList(), groups, run.local(), memory)
+        .reduce(arguments.stream().map(each -> each.take(fresh)).toList(), groups, worker)
         .mergeInto(
             IntStream.of(groups.firstRows()).map(row -> (int) numbers.numbers()[row]).toArray());
-    memory.close();
+  }
+
+  /** Adds the keys of all rows, and returns the rows whose keys are new. */
+  private int[] unseen(int rows, List<KeyCoder.Prepared> keys) {
+    if (seenLater == null && seen.admits(rows, keys)) {
+      int known = seen.size();
+      return Groups.firstRows(seen.intern(rows, keys), known, seen.size());
+    }
+    if (seenLater == null) {
+      seenLater = run.newKeyTable();
+      run.countFallback();
+    }
+    int[] found = seen.find(rows, keys);
+    IntStream.Builder fresh = IntStream.builder();
+    for (int row = 0; row < rows; row++) {
+      run.statement().tick();
+      if (found[row] == LongTable.ABSENT && seenLater.add(key(keys, row))) {
+        fresh.add(row);
+      }
+    }
+    return fresh.build().toArray();
+  }
+
+  private static HashKey key(List<KeyCoder.Prepared> keys, int row) {
+    return new HashKey(keys.stream().map(key -> key.key(row)).toArray());
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.polarj.sql.batch.aggregate;
 
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.batch.vector.Worker;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
 import java.util.Arrays;
 import java.util.List;
@@ -22,11 +22,10 @@ final class DoubleSums implements GroupStates {
   }
 
   @Override
-  public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
+  public Partial reduce(List<Vector> arguments, Groups groups, Worker worker) {
     long[] bits = doubles(arguments.getFirst());
     int[] ids = groups.ids();
-    Abandoned.unlessReserved(memory, (long) (Long.BYTES + Integer.BYTES) * bits.length);
+    worker.keep((long) (Long.BYTES + Integer.BYTES) * bits.length);
     return into -> {
       for (int row = 0; row < bits.length; row++) {
         if (bits[row] != Vector.NULL) {
@@ -67,7 +66,7 @@ final class DoubleSums implements GroupStates {
     long[] bits = new long[groups];
     for (int group = 0; group < groups; group++) {
       if (!Double.isFinite(sums[group])) {
-        throw new Abandoned("a sum is out of range");
+        throw SqlError.DATA_OUT_OF_RANGE.with("DOUBLE", average ? "avg" : "sum");
       }
       double result = average ? sums[group] / counts[group] : sums[group];
       bits[group] = counts[group] == 0 ? Vector.NULL : Double.doubleToRawLongBits(result);

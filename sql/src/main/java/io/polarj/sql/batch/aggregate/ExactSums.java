@@ -1,11 +1,11 @@
 package io.polarj.sql.batch.aggregate;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.expr.function.Numbers;
@@ -48,15 +48,14 @@ final class ExactSums implements GroupStates {
   }
 
   @Override
-  public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
+  public Partial reduce(List<Vector> arguments, Groups groups, Worker worker) {
     Vector values = arguments.getFirst();
     Form.Decimal own = primitiveForm(values);
-    Abandoned.unlessReserved(memory, (long) (Long.BYTES + Integer.BYTES) * groups.count());
+    worker.keep((long) (Long.BYTES + Integer.BYTES) * groups.count());
     int[] ownCounts = new int[groups.count()];
     long[] ownSums = new long[groups.count()];
     if (own == null || !add(values.numbers(), groups.ids(), ownSums, ownCounts)) {
-      return reduceBoxed(values, groups, memory);
+      return reduceBoxed(values, groups, worker);
     }
     return into -> {
       for (int group = 0; group < ownSums.length; group++) {
@@ -104,13 +103,13 @@ final class ExactSums implements GroupStates {
 
   private void addRest(int group, BigDecimal number) {
     if (!rests.containsKey(group)) {
-      Abandoned.unlessReserved(restMemory, BIG_DECIMAL_BYTES);
+      restMemory.add(BIG_DECIMAL_BYTES);
     }
     rests.merge(group, number, BigDecimal::add);
   }
 
-  private Partial reduceBoxed(Vector values, Groups groups, Allocation memory) {
-    Abandoned.unlessReserved(memory, BIG_DECIMAL_BYTES * groups.count());
+  private Partial reduceBoxed(Vector values, Groups groups, Worker worker) {
+    worker.keep(BIG_DECIMAL_BYTES * groups.count());
     int[] ownCounts = new int[groups.count()];
     BigDecimal[] ownSums = new BigDecimal[groups.count()];
     Arrays.fill(ownSums, BigDecimal.ZERO);

@@ -1,10 +1,10 @@
 package io.polarj.sql.batch.aggregate;
 
 import io.polarj.engine.schema.ColumnType;
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
 import java.util.Arrays;
@@ -22,29 +22,30 @@ final class Extremes implements GroupStates {
   private final ColumnType type;
   private final int sign;
   private final Accumulators boxed;
+  private final Allocation boxedMemory;
   private long[] best = {};
   private @Nullable Form form;
   private boolean usesBoxed;
 
-  Extremes(ColumnType type, int sign, Accumulators boxed) {
+  Extremes(ColumnType type, int sign, Accumulators boxed, Allocation boxedMemory) {
+    this.boxedMemory = boxedMemory;
     this.type = type;
     this.sign = sign;
     this.boxed = boxed;
   }
 
   @Override
-  public Partial reduce(
-      List<Vector> arguments, Groups groups, Execution worker, Allocation memory) {
+  public Partial reduce(List<Vector> arguments, Groups groups, Worker worker) {
     Vector values = arguments.getFirst();
     LongBinaryOperator order = values.order(type);
     if (order == null) {
-      Partial partial = boxed.reduce(arguments, groups, worker, memory);
+      Partial partial = boxed.reduce(arguments, groups, worker);
       return into -> {
         switchToBoxed();
         partial.mergeInto(into);
       };
     }
-    Abandoned.unlessReserved(memory, (long) Long.BYTES * groups.count());
+    worker.keep((long) Long.BYTES * groups.count());
     long[] own = new long[groups.count()];
     Arrays.fill(own, Vector.NULL);
     offer(values.numbers(), groups.ids(), order, own);
@@ -78,6 +79,7 @@ final class Extremes implements GroupStates {
   private void switchToBoxed() {
     if (!usesBoxed) {
       usesBoxed = true;
+      boxedMemory.add(boxed.bytesPerGroup() * best.length);
       boxed.resize(best.length);
       boxed.add(List.of(primitive(best.length)), group -> group);
     }
@@ -89,7 +91,7 @@ final class Extremes implements GroupStates {
 
   @Override
   public long bytesPerGroup() {
-    return Long.BYTES;
+    return Long.BYTES + (usesBoxed ? boxed.bytesPerGroup() : 0);
   }
 
   @Override

@@ -2,17 +2,20 @@ package io.polarj.sql.batch.aggregate;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.batch.pipeline.BatchRun;
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.KeyCoder;
 import io.polarj.sql.batch.vector.LongTable;
+import io.polarj.sql.batch.vector.OutOfWorkMemory;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.memory.Allocation;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/** Numbers the distinct combinations of some fields' values, in the order of their first rows. */
+/**
+ * Numbers the distinct combinations of some fields' values, in the order of their first rows. Only
+ * {@link #prepare} runs on workers.
+ */
 @NullMarked
 final class GroupNumbers {
   private final List<KeyCoder> coders;
@@ -20,20 +23,44 @@ final class GroupNumbers {
 
   GroupNumbers(List<ColumnType> types, BatchRun run) {
     Allocation memory = run.allocateBuffer();
-    coders = types.stream().map(type -> KeyCoder.of(type, run.local().memory())).toList();
-    table = new LongTable(types.size(), 0, bytes -> Abandoned.unlessReserved(memory, bytes));
+    coders = types.stream().map(type -> KeyCoder.of(type, run.newKeyTable())).toList();
+    table = new LongTable(types.size(), 0, bytes -> OutOfWorkMemory.unlessReserved(memory, bytes));
   }
 
   int size() {
     return table.size();
   }
 
-  /** Runs on a worker. The result numbers the rows, on the session's thread. */
-  Supplier<int[]> prepare(int rows, List<Vector> fields, Allocation memory) {
-    List<KeyCoder.Prepared> keys = new ArrayList<>();
-    for (int i = 0; i < fields.size(); i++) {
-      keys.add(coders.get(i).prepare(fields.get(i), memory));
+  /** Prepares the keys of the first fields. */
+  List<KeyCoder.Prepared> prepare(List<Vector> fields, Worker worker) {
+    return IntStream.range(0, fields.size())
+        .mapToObj(i -> prepare(i, fields.get(i), worker))
+        .toList();
+  }
+
+  KeyCoder.Prepared prepare(int field, Vector values, Worker worker) {
+    return coders.get(field).prepare(values, worker::keep);
+  }
+
+  /** Whether these rows can be numbered: each value has a number, and the memory suffices. */
+  boolean admits(int rows, List<KeyCoder.Prepared> keys) {
+    try {
+      table.reserve(rows);
+      return keys.stream().allMatch(KeyCoder.Prepared::isComplete);
+    } catch (OutOfWorkMemory _) {
+      return false;
     }
-    return () -> table.intern(rows, keys.stream().map(KeyCoder.Prepared::intern).toList());
+  }
+
+  /** Numbers rows that it {@link #admits}. */
+  int[] intern(int rows, List<KeyCoder.Prepared> keys) {
+    return table.intern(rows, keys.stream().map(KeyCoder.Prepared::intern).toList());
+  }
+
+  /** The number of each row, or {@link LongTable#ABSENT}. */
+  int[] find(int rows, List<KeyCoder.Prepared> keys) {
+    int[] found = table.find(rows, keys.stream().map(KeyCoder.Prepared::find).toList());
+    keys.forEach(key -> key.markFormless(found));
+    return found;
   }
 }

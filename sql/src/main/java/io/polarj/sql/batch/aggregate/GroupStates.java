@@ -2,7 +2,7 @@ package io.polarj.sql.batch.aggregate;
 
 import io.polarj.sql.batch.vector.Groups;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.memory.Allocation;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.operator.Execution;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -16,8 +16,8 @@ interface GroupStates {
     void mergeInto(int[] groups);
   }
 
-  /** It reads no state, and reserves the memory of its result. */
-  Partial reduce(List<Vector> arguments, Groups groups, Execution worker, Allocation memory);
+  /** It reads no state, raises no warning, and counts the memory of its result. */
+  Partial reduce(List<Vector> arguments, Groups groups, Worker worker);
 
   long bytesPerGroup();
 

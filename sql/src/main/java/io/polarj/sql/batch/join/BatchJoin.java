@@ -3,18 +3,22 @@ package io.polarj.sql.batch.join;
 import io.polarj.sql.batch.kernel.Conjunction;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchRun;
+import io.polarj.sql.batch.pipeline.Collected;
 import io.polarj.sql.batch.pipeline.KeyBitmap;
 import io.polarj.sql.batch.pipeline.KeyFilter;
 import io.polarj.sql.batch.pipeline.Pipeline;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.batch.vector.Worker;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A hash join. Both inputs have the join's full width, and fill different fields of it.
+ * A hash join, which keeps the order of the probe side. Both inputs have the join's full width, and
+ * fill different fields of it.
  *
  * <p>The keys of the side that is read first become a {@link KeyFilter} for the other. That is
  * usually the build side. An outer, semi- or antijoin cannot swap its sides, so it reads a small
@@ -49,7 +53,7 @@ public record BatchJoin(
     }
   }
 
-  /** {@code fields} are those that this join or a later operator reads, in ascending order. */
+  /** {@code fields} are those that the join must keep of a row, in ascending order. */
   public record Input(BatchOperator operator, int width, int[] fields) {
     boolean has(int field) {
       return Arrays.binarySearch(fields, field) >= 0;
@@ -67,28 +71,52 @@ public record BatchJoin(
         ofBuild.add(filter);
       }
     }
-    Batch probeRows = probeFirst ? collect(probe, ofProbe, run) : null;
-    if (probeRows != null) {
-      if (probeRows.size() == 0) {
+    Pipeline readFirst = null;
+    if (probeFirst) {
+      Collected rows =
+          new Collected(run.open(probe.operator, ofProbe), probe.width, probe.fields, run);
+      Batch whole = rows.whole();
+      if (whole == null) {
+        readFirst = Pipeline.serial(_ -> rows.poll());
+      } else if (whole.size() == 0) {
         return Pipeline.EMPTY;
+      } else {
+        ofBuild.addAll(filtersFrom(whole, run));
+        readFirst = Pipeline.of(whole);
       }
-      ofBuild.addAll(filtersFrom(probeRows, run));
     }
-    Batch buildRows = collect(build, ofBuild, run);
-    JoinTable table = new JoinTable(keys, buildRows, run);
+    JoinTable table = buildTable(ofBuild, run);
     boolean needsMatch = kind == Kind.INNER || kind == Kind.SEMI;
-    if (needsMatch ? buildRows.size() == 0 : kind == Kind.NOT_IN && table.hasNullKey()) {
+    if (needsMatch ? table.isEmpty() : kind == Kind.NOT_IN && table.hasNullKey()) {
       return Pipeline.EMPTY;
     }
-    if (needsMatch && probeRows == null) {
+    if (needsMatch && readFirst == null) {
       ofProbe.addAll(table.filters(run.allocateBuffer()));
     }
-    return (probeRows != null ? Pipeline.of(probeRows) : run.open(probe.operator, ofProbe))
-        .then((batch, worker, out) -> new Probe(this, table, buildRows, batch, worker).join(out));
+    return (readFirst != null ? readFirst : run.open(probe.operator, ofProbe))
+        .then((batch, worker) -> new Probe(this, table, batch, worker));
   }
 
-  private static Batch collect(Input input, List<KeyFilter> filters, BatchRun run) {
-    return run.collect(run.open(input.operator, filters), input.width, input.fields);
+  /** The rows of a table have the values of the keys after the build side's own fields. */
+  private JoinTable buildTable(List<KeyFilter> filters, BatchRun run) {
+    int[] keyFields = IntStream.range(build.width, build.width + keys.size()).toArray();
+    Collected rows =
+        new Collected(
+            run.open(build.operator, filters).map(this::withKeys),
+            build.width + keys.size(),
+            IntStream.concat(IntStream.of(build.fields), IntStream.of(keyFields)).toArray(),
+            run);
+    Batch whole = rows.whole();
+    JoinTable table = whole == null ? null : MemoryJoinTable.tryBuild(keys, keyFields, whole, run);
+    return table != null ? table : new SpillingJoinTable(keys, keyFields, build, rows, run);
+  }
+
+  private Batch withKeys(Batch batch, Worker worker) {
+    List<Vector> values =
+        keys.stream().map(key -> key.build().value().eval(batch, worker)).toList();
+    return batch.withFields(
+        build.width + keys.size(),
+        field -> field < build.width ? batch.field(field) : values.get(field - build.width));
   }
 
   private List<KeyFilter> filtersFrom(Batch probeRows, BatchRun run) {
@@ -98,28 +126,24 @@ public record BatchJoin(
         Vector values = probeRows.field(key.probe().field());
         if (values.form().equals(key.form())) {
           KeyBitmap set = KeyBitmap.of(values, run.allocateBuffer());
-          filters.add(new KeyFilter(key.build().field(), values.min(), values.max(), set));
+          filters.add(
+              new KeyFilter(key.build().field(), values.form(), values.min(), values.max(), set));
         }
       }
     }
     return filters;
   }
 
-  /** A left join returns its unmatched rows last, unless all rows match alike. */
   @Override
   public boolean keepsTableOrder() {
-    boolean inOrder =
-        switch (kind) {
-          case INNER -> false;
-          case LEFT -> keys.isEmpty() && condition.isEmpty();
-          case SEMI, ANTI, NOT_IN -> true;
-        };
-    return inOrder && probe.operator.keepsTableOrder();
+    return kind != Kind.INNER && probe.operator.keepsTableOrder();
   }
 
   @Override
   public String label() {
-    return kind.label + (probeFirst ? ", filtered by the first input's keys" : "");
+    return kind.label
+        + (keys.isEmpty() ? " without a key" : "")
+        + (probeFirst ? ", filtered by the first input's keys" : "");
   }
 
   @Override

@@ -1,159 +1,199 @@
 package io.polarj.sql.batch.join;
 
-import io.polarj.sql.batch.vector.Abandoned;
+import io.polarj.sql.batch.pipeline.BatchSource;
 import io.polarj.sql.batch.vector.Batch;
-import io.polarj.sql.batch.vector.LongTable;
+import io.polarj.sql.batch.vector.OutOfWorkMemory;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.memory.Allocation;
-import io.polarj.sql.operator.Execution;
+import io.polarj.sql.batch.vector.Worker;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Joins one batch of the probe side. Single-use. */
+/** Joins one batch of the probe side, in the order of its rows. */
 @NullMarked
-final class Probe {
+final class Probe implements BatchSource {
   /** The memory for the positions of the pairs, in fields. */
   private static final int ROW_VECTORS = 2;
 
+  /** The pairs in a batch if there is no memory for more. */
+  private static final int FEW_PAIRS = 64;
+
   private final BatchJoin join;
   private final JoinTable table;
-  private final Batch build;
   private final Batch batch;
-  private final Execution worker;
-  private final List<long[]> keyColumns;
-  private final int[] keys;
+  private final List<Vector> keys;
+
+  /** By row, the position of its next partner in the table. */
+  private final int[] candidates;
+
   private final boolean[] matched;
 
-  // The pairs of rows that are not passed on yet.
-  private int[] probeRows;
-  private int[] buildRows;
+  /** The rows before this one have been joined. */
+  private int row;
+
+  // The pairs of rows that have not been tested yet.
+  private int[] probeRows = {};
+  private int[] buildRows = {};
   private int pairs;
 
-  Probe(BatchJoin join, JoinTable table, Batch build, Batch batch, Execution worker) {
+  Probe(BatchJoin join, JoinTable table, Batch batch, Worker worker) {
     this.join = join;
     this.table = table;
-    this.build = build;
     this.batch = batch;
-    this.worker = worker;
-    this.keyColumns = table.probeKeys(batch, worker);
-    this.keys = table.find(batch.size(), keyColumns);
+    this.keys = join.keys().stream().map(key -> key.probe().value().eval(batch, worker)).toList();
+    this.candidates = table.first(batch.size(), keys, worker);
     this.matched = new boolean[batch.size()];
-    this.probeRows = new int[batch.size()];
-    this.buildRows = new int[batch.size()];
   }
 
-  void join(Consumer<Batch> out) {
-    switch (join.kind()) {
-      case INNER -> pair(0, Integer.MAX_VALUE, out);
-      case LEFT -> {
-        pair(0, Integer.MAX_VALUE, out);
-        int[] unmatched = rows(row -> !matched[row]);
-        int[] none = new int[unmatched.length];
-        Arrays.fill(none, Vector.NO_ROW);
-        out.accept(joined(unmatched, none));
-      }
+  @Override
+  public @Nullable Batch next(Worker worker) {
+    if (row == batch.size()) {
+      return null;
+    }
+    return switch (join.kind()) {
+      case INNER, LEFT -> nextPairs(worker);
       case SEMI, ANTI -> {
-        findFirstMatches();
+        findFirstMatches(worker);
         boolean wanted = join.kind() == BatchJoin.Kind.SEMI;
-        out.accept(widened(rows(row -> matched[row] == wanted)));
+        yield allRows(each -> matched[each] == wanted);
       }
       case NOT_IN -> {
-        long[] values = keyColumns.getFirst();
-        IntPredicate differs = row -> keys[row] == LongTable.ABSENT && values[row] != Vector.NULL;
-        out.accept(widened(rows(row -> build.size() == 0 || differs.test(row))));
+        long[] values = keys.getFirst().numbers();
+        yield allRows(each ->
+            table.isEmpty() || (candidates[each] == JoinTable.END && values[each] != Vector.NULL));
       }
-    }
+    };
   }
 
-  private int[] rows(IntPredicate test) {
+  private Batch allRows(IntPredicate test) {
     int[] rows = new int[batch.size()];
     int count = 0;
-    for (int row = 0; row < rows.length; row++) {
+    for (; row < rows.length; row++) {
       rows[count] = row;
       count += test.test(row) ? 1 : 0;
     }
-    return Arrays.copyOf(rows, count);
+    Batch selected = batch.select(Arrays.copyOf(rows, count));
+    return selected.withFields(join.width(), selected::field);
   }
 
-  private Batch widened(int[] rows) {
-    return new Batch(rows.length, join.width(), batch.select(rows)::field);
+  private void beginPairs(Worker worker) {
+    int wanted = table.maxPairs(batch.size());
+    int fields = join.probe().fields().length + join.build().fields().length + ROW_VECTORS;
+    int limit =
+        worker.tryUse((long) Long.BYTES * wanted * fields) ? wanted : Math.min(wanted, FEW_PAIRS);
+    probeRows = new int[limit];
+    buildRows = new int[limit];
+    pairs = 0;
+  }
+
+  private void addPair(int probeRow) {
+    probeRows[pairs] = probeRow;
+    buildRows[pairs++] = candidates[probeRow];
+    candidates[probeRow] = table.next(candidates[probeRow]);
+  }
+
+  private Batch nextPairs(Worker worker) {
+    beginPairs(worker);
+    int firstRow = row;
+    int space = probeRows.length;
+    int spaceWithoutPartner = join.kind() == BatchJoin.Kind.LEFT ? 1 : 0;
+    while (space > 0 && row < candidates.length) {
+      if (candidates[row] == JoinTable.END) {
+        space -= spaceWithoutPartner;
+      } else {
+        addPair(row);
+        space--;
+      }
+      row += candidates[row] == JoinTable.END ? 1 : 0;
+    }
+    int[] left = Arrays.copyOf(probeRows, pairs);
+    Batch right = table.rows(Arrays.copyOf(buildRows, pairs));
+    Batch joined = joined(left, right);
+    if (join.kind() == BatchJoin.Kind.INNER) {
+      return join.condition().isEmpty() ? joined : joined.select(passing(joined, worker));
+    }
+    return withUnmatched(firstRow, left, right, passing(joined, worker));
+  }
+
+  /** The pairs that passed, with a row of NULLs for each finished probe row that has none. */
+  private Batch withUnmatched(int firstRow, int[] left, Batch right, int[] passed) {
+    int[] outer = new int[passed.length + row - firstRow];
+    int[] inner = new int[outer.length];
+    int count = 0;
+    for (int each = firstRow, at = 0; each <= row && each < batch.size(); each++) {
+      for (; at < passed.length && left[passed[at]] == each; at++) {
+        matched[each] = true;
+        outer[count] = each;
+        inner[count++] = passed[at];
+      }
+      if (each < row && !matched[each]) {
+        outer[count] = each;
+        inner[count++] = Vector.NO_ROW;
+      }
+    }
+    return joined(Arrays.copyOf(outer, count), right.take(Arrays.copyOf(inner, count)));
   }
 
   /** Tries twice as many candidates in each round, so that a row's search ends near its match. */
-  private void findFirstMatches() {
+  private void findFirstMatches(Worker worker) {
     if (join.condition().isEmpty()) {
-      for (int row = 0; row < keys.length; row++) {
-        matched[row] = keys[row] != LongTable.ABSENT;
+      for (int each = 0; each < matched.length; each++) {
+        matched[each] = candidates[each] != JoinTable.END;
       }
       return;
     }
-    int from = 0;
-    for (int to = 2; pair(from, to, _ -> {}); to = Math.clamp(2L * to, 0, Integer.MAX_VALUE)) {
-      from = to;
-    }
-  }
-
-  /**
-   * Pairs each unmatched row with its candidates from {@code from} up to {@code to}. Returns
-   * whether there were any.
-   */
-  private boolean pair(int from, int to, Consumer<Batch> out) {
-    boolean any = false;
-    for (int row = 0; row < keys.length; row++) {
-      int key = keys[row];
-      int end = key == LongTable.ABSENT || matched[row] ? 0 : Math.min(to, table.rowCount(key));
-      for (int index = from; index < end; index++) {
-        if (pairs == probeRows.length) {
-          makeSpace(out);
+    beginPairs(worker);
+    boolean any = true;
+    for (long quota = 2; any; quota *= 2) {
+      any = false;
+      for (int each = 0; each < matched.length; each++) {
+        for (long i = 0; i < quota && !matched[each] && candidates[each] != JoinTable.END; i++) {
+          any = true;
+          addPair(each);
+          if (pairs == probeRows.length) {
+            markMatches(worker);
+          }
         }
-        probeRows[pairs] = row;
-        buildRows[pairs++] = table.row(key, index);
-        any = true;
       }
-    }
-    flush(out);
-    return any;
-  }
-
-  private void makeSpace(Consumer<Batch> out) {
-    if (pairs < Batch.MAX_ROWS) {
-      probeRows = Arrays.copyOf(probeRows, Math.min(Batch.MAX_ROWS, 4 * pairs));
-      buildRows = Arrays.copyOf(buildRows, probeRows.length);
-    } else {
-      flush(out);
+      markMatches(worker);
     }
   }
 
-  private void flush(Consumer<Batch> out) {
-    if (pairs == 0) {
-      return;
-    }
+  private void markMatches(Worker worker) {
     worker.checkInterrupted();
     int[] left = Arrays.copyOf(probeRows, pairs);
-    Batch candidates = joined(left, Arrays.copyOf(buildRows, pairs));
-    pairs = 0;
-    Allocation memory = worker.memory().allocateBuffer();
-    int fields = join.probe().fields().length + join.build().fields().length;
-    Abandoned.unlessReserved(memory, (long) Long.BYTES * left.length * (fields + ROW_VECTORS));
-    Batch passed = join.condition().filter(candidates, worker);
-    if (join.kind() != BatchJoin.Kind.INNER) {
-      for (int row = 0; row < passed.size(); row++) {
-        matched[left[passed.sourceRow(row)]] = true;
-      }
+    for (int pair : passing(joined(left, table.rows(Arrays.copyOf(buildRows, pairs))), worker)) {
+      matched[left[pair]] = true;
     }
-    out.accept(passed);
-    memory.close();
+    pairs = 0;
   }
 
-  private Batch joined(int[] left, int[] right) {
+  /** The pairs that satisfy the join's condition. */
+  private int[] passing(Batch joined, Worker worker) {
+    Worker.Mark mark = worker.mark();
+    try {
+      Batch passed =
+          join.condition().filter(joined.withFields(join.width(), joined::field), worker);
+      worker.release(mark);
+      int[] rows = new int[passed.size()];
+      Arrays.setAll(rows, passed::sourceRow);
+      return rows;
+    } catch (OutOfWorkMemory _) {
+      worker.undo(mark);
+      List<Batch> halves = joined.halves();
+      int[] first = passing(halves.getFirst(), worker);
+      IntStream second =
+          IntStream.of(passing(halves.getLast(), worker)).map(at -> at + halves.getFirst().size());
+      return IntStream.concat(IntStream.of(first), second).toArray();
+    }
+  }
+
+  private Batch joined(int[] left, Batch buildSide) {
     Batch probeSide = batch.take(left);
-    Batch buildSide = build.take(right);
-    return new Batch(
-        left.length,
-        join.width(),
-        field -> (join.build().has(field) ? buildSide : probeSide).field(field));
+    return probeSide.withFields(
+        join.width(), field -> (join.build().has(field) ? buildSide : probeSide).field(field));
   }
 }

@@ -5,7 +5,7 @@ import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.operator.Execution;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
 import org.apache.calcite.sql.SqlKind;
@@ -41,7 +41,7 @@ public record Arithmetic(SqlKind operator, Kernel left, Kernel right, ColumnType
   }
 
   @Override
-  public Vector eval(Batch batch, Execution worker) {
+  public Vector eval(Batch batch, Worker worker) {
     Vector a = left.evalCompactly(batch, worker);
     Vector b = right.evalCompactly(batch, worker);
     if (NumericTypes.isApproximate(type)) {

@@ -4,6 +4,7 @@ import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.expr.Truth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,8 +47,14 @@ public final class Branches {
   }
 
   private static long[] truths(Vector vector) {
-    Unsuitable.unless(vector.form() == Form.Plain.INTEGER);
-    return vector.numbers();
+    if (vector.form() == Form.Plain.INTEGER) {
+      return vector.numbers();
+    }
+    long[] truths = vector.numbers().clone();
+    Arrays.setAll(
+        truths,
+        row -> truths[row] == Vector.NULL ? Vector.NULL : Truth.isTrue(vector.get(row)) ? 1 : 0);
+    return truths;
   }
 
   public static Kernel not(Kernel operand) {

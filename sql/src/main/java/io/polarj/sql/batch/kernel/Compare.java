@@ -3,8 +3,8 @@ package io.polarj.sql.batch.kernel;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.expr.compare.ComparisonType;
-import io.polarj.sql.operator.Execution;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlKind;
@@ -54,7 +54,7 @@ public record Compare(int outcomes, ComparisonType.Domain domain, Kernel left, K
   private record Operands(long[] left, long[] right) {}
 
   @Override
-  public Vector eval(Batch batch, Execution worker) {
+  public Vector eval(Batch batch, Worker worker) {
     Operands operands = operands(batch, worker);
     long[] a = operands.left;
     long[] b = operands.right;
@@ -70,7 +70,7 @@ public record Compare(int outcomes, ComparisonType.Domain domain, Kernel left, K
   }
 
   @Override
-  public int[] matches(Batch batch, Execution worker) {
+  public int[] matches(Batch batch, Worker worker) {
     Operands operands = operands(batch, worker);
     long[] a = operands.left;
     long[] b = operands.right;
@@ -122,7 +122,7 @@ public record Compare(int outcomes, ComparisonType.Domain domain, Kernel left, K
     return (outcomes >> (1 - Bits.isLess(x, y) + Bits.isLess(y, x))) & 1;
   }
 
-  private Operands operands(Batch batch, Execution worker) {
+  private Operands operands(Batch batch, Worker worker) {
     Vector a = left.evalCompactly(batch, worker);
     Vector b = right.evalCompactly(batch, worker);
     return switch (domain) {

@@ -1,7 +1,7 @@
 package io.polarj.sql.batch.kernel;
 
 import io.polarj.sql.batch.vector.Batch;
-import io.polarj.sql.operator.Execution;
+import io.polarj.sql.batch.vector.Worker;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,7 +13,7 @@ public record Conjunction(List<Kernel> conditions) {
   }
 
   /** The result may have no rows. */
-  public Batch filter(Batch batch, Execution worker) {
+  public Batch filter(Batch batch, Worker worker) {
     Batch rest = batch;
     for (int i = 0; i < conditions.size() && rest.size() > 0; i++) {
       rest = rest.select(conditions.get(i).matches(rest, worker));

@@ -36,7 +36,8 @@ public final class FieldKernels {
             Unsuitable.unless(batch.field(field).form() == Form.Plain.FLOAT);
             return new Vector(batch.field(field).numbers(), Form.Plain.DOUBLE);
           };
-      case TIMESTAMP -> (batch, worker) -> local(batch.field(field), worker.settings().timeZone());
+      case TIMESTAMP ->
+          (batch, worker) -> local(batch.field(field), worker.execution().settings().timeZone());
       default -> stored(field);
     };
   }
@@ -66,7 +67,7 @@ public final class FieldKernels {
     return (batch, worker) -> {
       Vector vector = times.eval(batch, worker);
       Unsuitable.unless(vector.form() == Form.Plain.DATETIME);
-      long period = periodMicros.applyAsLong(worker);
+      long period = periodMicros.applyAsLong(worker.execution());
       long[] micros = vector.numbers();
       long[] periods = new long[micros.length];
       // Neighbouring rows mostly share their period, which saves the division.

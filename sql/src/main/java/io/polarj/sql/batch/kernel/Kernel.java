@@ -3,8 +3,8 @@ package io.polarj.sql.batch.kernel;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Vector;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.expr.Truth;
-import io.polarj.sql.operator.Execution;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,10 +12,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface Kernel {
   /** Throws {@link Unsuitable} unless it is a {@link RowKernel}, or {@link #orElse} has one. */
-  Vector eval(Batch batch, Execution worker);
+  Vector eval(Batch batch, Worker worker);
 
   /** Like {@link #eval}, but a constant has a single row, which stands for all. */
-  default Vector evalCompactly(Batch batch, Execution worker) {
+  default Vector evalCompactly(Batch batch, Worker worker) {
     return eval(batch, worker);
   }
 
@@ -25,7 +25,7 @@ public interface Kernel {
   }
 
   /** The rows for which the expression is true. */
-  default int[] matches(Batch batch, Execution worker) {
+  default int[] matches(Batch batch, Worker worker) {
     Vector result = eval(batch, worker);
     long[] truths = result.numbers();
     int[] rows = new int[truths.length];

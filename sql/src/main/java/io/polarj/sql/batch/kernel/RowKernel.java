@@ -1,22 +1,26 @@
 package io.polarj.sql.batch.kernel;
 
-import io.polarj.sql.batch.vector.Abandoned;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Groups;
+import io.polarj.sql.batch.vector.OutOfWorkMemory;
 import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.batch.vector.Worker;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.DeferredConditions;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.LargeValues;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
-import io.polarj.sql.operator.Execution;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a row expression once for each distinct input of a batch. A function of a column with
- * few values, such as a status or a date, therefore costs almost nothing per row.
+ * few values, such as a status or a date, therefore costs almost nothing per row. An input that
+ * warns is evaluated for each of its rows. Its warnings, and an error, become conditions of the
+ * worker.
  *
  * @param fields the fields that the expression reads
  * @param determinants rows that agree in these have the same result
@@ -30,26 +34,84 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
   private static final int LONG_VALUE = 256;
 
   @Override
-  public Vector eval(Batch batch, Execution worker) {
+  public Vector eval(Batch batch, Worker worker) {
     Groups inputs =
         Groups.of(batch.size(), determinants.stream().map(key -> key.eval(batch, worker)).toList());
-    List<Vector> columns = batch.fields(fields);
-    @Nullable Object[] row = new Object[batch.width()];
+    Evaluation rows = new Evaluation(batch, worker);
     @Nullable Object[] results = new Object[inputs.count()];
-    Allocation memory = worker.memory().allocateBuffer();
-    for (int i = 0; i < results.length; i++) {
-      if (i % ROWS_PER_CHECK == ROWS_PER_CHECK - 1) {
-        worker.checkInterrupted();
+    BitSet warning = new BitSet(0);
+    for (int i = 0; i < results.length && !rows.failed; i++) {
+      int mark = worker.conditions().mark();
+      results[i] = rows.evaluate(inputs.firstRows()[i]);
+      if (worker.conditions().recurSince(mark)) {
+        warning.set(i);
       }
-      for (int field = 0; field < fields.length; field++) {
-        row[fields[field]] = columns.get(field).get(inputs.firstRows()[i]);
-      }
-      results[i] = expression.eval(row, worker);
       if (LargeValues.length(results[i]) > LONG_VALUE) {
-        Abandoned.unlessReserved(memory, HeapSize.of(results[i]));
+        worker.keep(HeapSize.of(results[i]));
+        if (worker.isOverdrawn() && batch.size() > 1) {
+          throw new OutOfWorkMemory();
+        }
       }
+    }
+    if (!warning.isEmpty()) {
+      rows.repeat(inputs, warning);
     }
     Vector distinct = Vectors.of(results);
     return results.length == batch.size() ? distinct : distinct.take(inputs.ids());
+  }
+
+  @Override
+  public Vector evalCompactly(Batch batch, Worker worker) {
+    return eval(fields.length == 0 ? batch.take(new int[] {0}) : batch, worker);
+  }
+
+  private final class Evaluation {
+    private final Batch batch;
+    private final Worker worker;
+    private final List<Vector> columns;
+    private final @Nullable Object[] values;
+    private int count;
+    private boolean failed;
+
+    Evaluation(Batch batch, Worker worker) {
+      this.batch = batch;
+      this.worker = worker;
+      this.columns = batch.fields(fields);
+      this.values = new Object[batch.width()];
+    }
+
+    /** Returns null after an error. */
+    @Nullable Object evaluate(int row) {
+      if (++count % ROWS_PER_CHECK == 0) {
+        worker.checkInterrupted();
+      }
+      for (int field = 0; field < fields.length; field++) {
+        values[fields[field]] = columns.get(field).get(row);
+      }
+      DeferredConditions conditions = worker.conditions();
+      int mark = conditions.mark();
+      Object result = null;
+      try {
+        result = expression.eval(values, worker.execution());
+      } catch (SqlException e) {
+        conditions.fail(e);
+        failed = true;
+      }
+      if (conditions.mark() > mark) {
+        conditions.place(mark, batch.position(row));
+      }
+      return result;
+    }
+
+    /** Raises the conditions of the rows that only repeat an input, up to the first error. */
+    void repeat(Groups inputs, BitSet warning) {
+      failed = false;
+      for (int row = 0; row < batch.size() && !failed; row++) {
+        int input = inputs.ids()[row];
+        if (warning.get(input) && inputs.firstRows()[input] != row) {
+          var _ = evaluate(row);
+        }
+      }
+    }
   }
 }

@@ -5,7 +5,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** What the operators of one batch plan did, for EXPLAIN ANALYZE. */
 @NullMarked
@@ -31,7 +30,6 @@ public final class BatchProfile {
   }
 
   private final IdentityHashMap<BatchOperator, Counts> counts = new IdentityHashMap<>();
-  private @Nullable String abandoned;
 
   Pipeline measured(BatchOperator operator, Supplier<Pipeline> open) {
     if (this == NONE) {
@@ -41,21 +39,10 @@ public final class BatchProfile {
     counts.put(operator, own);
     Pipeline pipeline = open.get();
     own.add(0);
-    return pipeline.then((batch, _, out) -> {
+    return pipeline.map((batch, _) -> {
       own.add(batch.size());
-      out.accept(batch);
+      return batch;
     });
-  }
-
-  public void abandoned(String reason) {
-    if (this != NONE) {
-      abandoned = reason;
-    }
-  }
-
-  /** Why the row operators ran instead, or null. */
-  public @Nullable String abandoned() {
-    return abandoned;
   }
 
   /** The operator and its inputs, with their measurements. */

@@ -1,129 +1,86 @@
 package io.polarj.sql.batch.pipeline;
 
-import io.polarj.sql.batch.vector.Abandoned;
-import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.context.StatusCounter;
-import io.polarj.sql.expr.ConstantWarnings;
-import io.polarj.sql.expr.Expr;
 import io.polarj.sql.memory.Allocation;
-import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.operator.PartQueue;
-import java.util.ArrayList;
+import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.spill.KeyTable;
+import io.polarj.sql.spill.StatementMemory;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
-/** One execution of a tree of batch operators. Used by the session's thread. */
+/**
+ * One execution of a tree of batch operators, which owns their threads and their memory. Used by
+ * the session's thread.
+ */
 @NullMarked
-public final class BatchRun implements AutoCloseable {
-  /** Condenses a batch on a worker. The result runs on the session's thread, in the rows' order. */
-  public interface Reducer {
-    Runnable reduce(Batch batch, Execution worker, Allocation memory);
-  }
-
-  /** The objects of a result that waits for the end of its part, besides its arrays. */
-  private static final int RESULT_BYTES = 512;
-
+public final class BatchRun implements StatementMemory.Resource {
   private final Execution statement;
-  private final Execution local;
   private final BatchProfile profile;
 
-  /** {@code constants} are the expressions whose values only the session's thread can find. */
-  public BatchRun(
-      Execution execution, List<Expr> constants, ConstantWarnings warnings, BatchProfile profile) {
-    this.statement = execution.isolated();
-    statement.deferWarningsTo(warnings);
+  /** The readers come first, because their workers use the other resources. */
+  private final Deque<Runnable> releases = new ArrayDeque<>();
+
+  public BatchRun(Execution statement, BatchProfile profile) {
+    this.statement = statement;
     this.profile = profile;
-    constants.forEach(constant -> constant.eval(Execution.NO_ROW, statement));
-    this.local = statement.fork(() -> false);
+    statement.memory().register(this);
   }
 
-  /** For row operators. What they cache does not outlast this run. */
   public Execution statement() {
     return statement;
-  }
-
-  /** Like that of a worker: it cannot spill or warn, and its memory is released with this run. */
-  public Execution local() {
-    return local;
-  }
-
-  public Allocation allocateBuffer() {
-    return local.memory().allocateBuffer();
   }
 
   public Pipeline open(BatchOperator operator, List<KeyFilter> filters) {
     return profile.measured(operator, () -> operator.open(this, filters));
   }
 
-  /** Runs all parts, on as many threads as the session allows. */
-  public void drain(Pipeline pipeline, Reducer reducer) {
-    long degree = statement.session().variable(QueryVariables.PARALLEL_DEGREE);
-    try (PartQueue<List<Runnable>> queue = new PartQueue<>((int) degree, statement)) {
-      while (true) {
-        for (Pipeline.Part part; !queue.isFull() && (part = pipeline.next()) != null; ) {
-          queue.add(task(part, reducer));
-        }
-        PartQueue.Part<List<Runnable>> done = queue.poll();
-        if (done == null) {
-          return;
-        }
-        try {
-          if (done.failure() instanceof RuntimeException failure) {
-            throw failure;
-          } else if (done.failure() != null) {
-            throw new Abandoned(done.failure().toString());
-          }
-          done.result().forEach(Runnable::run);
-          statement.addCounts(done.worker());
-          if (degree > 1) {
-            statement.count(StatusCounter.POLARJ_PARALLEL_PARTS);
-          }
-        } finally {
-          done.release();
-        }
-      }
-    }
+  public <R> BatchReader<R> read(Pipeline pipeline, BatchReader.Reducer<R> reducer) {
+    BatchReader<R> reader = new BatchReader<>(pipeline, reducer, statement);
+    releases.addFirst(reader::close);
+    return reader;
   }
 
-  private static Function<Execution, List<Runnable>> task(Pipeline.Part part, Reducer reducer) {
-    return worker -> {
-      Allocation memory = worker.memory().allocateBuffer();
-      List<Runnable> results = new ArrayList<>();
-      part.emit(
-          worker,
-          batch -> {
-            if (batch.size() > 0) {
-              Abandoned.unlessReserved(memory, RESULT_BYTES);
-              results.add(reducer.reduce(batch, worker, memory));
-            }
-          });
-      return results;
-    };
+  /** The rows of a row operator as batches with these fields. */
+  public Pipeline batchesOf(RowSource rows, int width, int[] fields) {
+    onClose(rows::close);
+    return Pipeline.serial(new RowBatches(rows, width, fields));
   }
 
-  /** Keeps these fields of all rows in memory. */
-  public Batch collect(Pipeline pipeline, int width, int[] fields) {
-    List<Batch> batches = new ArrayList<>();
-    Allocation all = allocateBuffer();
-    drain(
-        pipeline,
-        (batch, _, memory) -> {
-          long before = memory.bytes();
-          Batch kept = batch.kept(fields, memory);
-          // Even rows without fields must not exceed the size of an array.
-          long bytes = memory.bytes() - before + (long) Integer.BYTES * kept.size();
-          return () -> {
-            Abandoned.unlessReserved(all, bytes);
-            batches.add(kept);
-          };
-        });
-    return Batch.concat(batches, width, fields);
+  public Allocation allocateBuffer() {
+    Allocation allocation = statement.memory().allocateBuffer();
+    onClose(allocation::close);
+    return allocation;
+  }
+
+  public KeyTable newKeyTable() {
+    KeyTable table = new KeyTable(statement.memory());
+    onClose(table::close);
+    return table;
+  }
+
+  public void onClose(Runnable release) {
+    releases.addLast(release);
+  }
+
+  /** Counts a hash table that continues in a collection that can spill. */
+  public void countFallback() {
+    statement.count(StatusCounter.POLARJ_BATCH_FALLBACKS);
   }
 
   @Override
   public void close() {
-    local.memory().close();
+    try {
+      while (!releases.isEmpty()) {
+        releases.poll().run();
+      }
+      statement.memory().unregister(this);
+    } finally {
+      if (!releases.isEmpty()) {
+        close(); // A failure must not keep the other resources.
+      }
+    }
   }
 }

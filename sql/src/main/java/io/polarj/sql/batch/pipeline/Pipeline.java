@@ -1,9 +1,12 @@
 package io.polarj.sql.batch.pipeline;
 
 import io.polarj.sql.batch.vector.Batch;
-import io.polarj.sql.operator.Execution;
+import io.polarj.sql.batch.vector.OutOfWorkMemory;
+import io.polarj.sql.batch.vector.Worker;
 import java.util.Iterator;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,32 +17,59 @@ public interface Pipeline {
   Pipeline EMPTY = () -> null;
 
   interface Part {
-    void emit(Execution worker, Consumer<Batch> out);
+    /** The session's thread opens a part again if a pool thread has given it up. */
+    BatchSource open();
   }
 
   /** Turns one batch into any number of batches. */
   interface Step {
-    void apply(Batch batch, Execution worker, Consumer<Batch> out);
+    /**
+     * The batch is not empty. Unless it has a single row, this may throw {@link OutOfWorkMemory}.
+     */
+    BatchSource apply(Batch batch, Worker worker);
   }
 
   /** Called by the session's thread. Returns null after the last part. */
   @Nullable Part next();
 
-  /** The step sees no empty batch. */
   default Pipeline then(Step step) {
     return () -> {
       Part part = next();
-      return part == null
-          ? null
-          : (worker, out) ->
-              part.emit(
-                  worker,
-                  batch -> {
-                    if (batch.size() > 0) {
-                      step.apply(batch, worker, out);
-                    }
-                  });
+      return part == null ? null : () -> new SteppedSource(part.open(), step);
     };
+  }
+
+  /** A step with one result per batch. */
+  default Pipeline map(BiFunction<Batch, Worker, Batch> step) {
+    return then((batch, worker) -> BatchSource.of(step.apply(batch, worker)));
+  }
+
+  /** The batches of this pipeline, and then those of one that is opened at its end. */
+  default Pipeline followedBy(Supplier<Pipeline> later) {
+    Pipeline earlier = this;
+    return new Pipeline() {
+      private @Nullable Pipeline opened;
+
+      @Override
+      public @Nullable Part next() {
+        Part part = opened == null ? earlier.next() : null;
+        if (part == null && opened == null) {
+          opened = later.get();
+        }
+        return opened == null ? part : opened.next();
+      }
+    };
+  }
+
+  /** A single part that only the session's thread reads. The caller closes the source. */
+  static Pipeline serial(BatchSource source) {
+    BatchSource guarded =
+        worker -> {
+          worker.execution().requireSessionThread();
+          return source.next(worker);
+        };
+    Iterator<Part> only = List.<Part>of(() -> guarded).iterator();
+    return () -> only.hasNext() ? only.next() : null;
   }
 
   /** The rows of a batch of any size that threads can share. */
@@ -51,7 +81,7 @@ public interface Pipeline {
         return null;
       }
       int from = starts.next();
-      return (_, out) -> out.accept(rows.slice(from, Math.min(rows.size(), from + Batch.MAX_ROWS)));
+      return () -> BatchSource.of(rows.slice(from, Math.min(rows.size(), from + Batch.MAX_ROWS)));
     };
   }
 }

@@ -1,9 +1,9 @@
 package io.polarj.sql.batch.vector;
 
-import io.polarj.sql.memory.Allocation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +19,8 @@ public final class Batch {
    * Operators pass on at most this many rows at once, which keeps them in the processor's cache.
    */
   public static final int MAX_ROWS = 8192;
+
+  public static final Batch EMPTY = computed(0, 0, new int[0], _ -> Vector.integers(new long[0]));
 
   /** Computes a field for some rows only. A row may be {@link Vector#NO_ROW}. */
   public interface SparseSource {
@@ -40,6 +42,8 @@ public final class Batch {
   private record Selection(Batch batch, int[] rows) {}
 
   private @Nullable Selection selection;
+  private IntUnaryOperator positions = IntUnaryOperator.identity();
+  private long heapBytes;
 
   public Batch(int size, int width, IntFunction<Vector> source) {
     this(size, width, source, null);
@@ -85,6 +89,7 @@ public final class Batch {
     }
     Batch taken = new Batch(rows.length, width(), index -> take(index, rows));
     taken.selection = new Selection(this, rows);
+    taken.positions = row -> position(rows[row]);
     return taken;
   }
 
@@ -104,6 +109,31 @@ public final class Batch {
     return selection == null ? row : selection.rows[row];
   }
 
+  /** The position, within its part, of the source's row from which a row was computed. */
+  public int position(int row) {
+    return positions.applyAsInt(row);
+  }
+
+  /** For a source: gives the rows of a new batch their positions. */
+  public Batch numberedFrom(int first) {
+    positions = row -> first + row;
+    return this;
+  }
+
+  /** The same rows with other fields. */
+  public Batch withFields(int width, IntFunction<Vector> source) {
+    Batch other = new Batch(size, width, source);
+    other.positions = positions;
+    return other;
+  }
+
+  /** The first and the second half of the rows. */
+  public List<Batch> halves() {
+    return List.of(
+        take(IntStream.range(0, size / 2).toArray()),
+        take(IntStream.range(size / 2, size).toArray()));
+  }
+
   public Batch slice(int from, int to) {
     return new Batch(
         to - from,
@@ -112,10 +142,19 @@ public final class Batch {
             new Vector(Arrays.copyOfRange(field(index).numbers(), from, to), field(index).form()));
   }
 
-  /** A copy of these fields that refers to nothing else; see {@link Vector#kept}. */
-  public Batch kept(int[] indexes, Allocation memory) {
-    Abandoned.unlessReserved(memory, OBJECT_BYTES + (long) Long.BYTES * width());
-    return computed(size, width(), indexes, index -> field(index).kept(memory));
+  /** A copy of these fields that refers to nothing else, and knows its {@link #heapBytes}. */
+  public Batch kept(int[] indexes) {
+    // Even rows without fields count, so that their number cannot exceed the size of an array.
+    long[] bytes = {OBJECT_BYTES + (long) Long.BYTES * width() + (long) Integer.BYTES * size};
+    Batch copy =
+        computed(size, width(), indexes, index -> field(index).kept(more -> bytes[0] += more));
+    copy.heapBytes = bytes[0];
+    return copy;
+  }
+
+  /** The size of a batch that {@link #kept} has returned. */
+  public long heapBytes() {
+    return heapBytes;
   }
 
   public static Batch concat(List<Batch> batches, int width, int[] indexes) {

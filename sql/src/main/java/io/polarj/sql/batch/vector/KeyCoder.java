@@ -2,13 +2,14 @@ package io.polarj.sql.batch.vector;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.spill.KeyTable;
-import io.polarj.sql.spill.StatementMemory;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -28,37 +29,39 @@ public final class KeyCoder {
   private final @Nullable Form form;
   private final KeyTable values;
 
-  /** {@code form} is null if the values are numbered in a table. */
-  public KeyCoder(ValueOrder order, @Nullable Form form, StatementMemory memory) {
+  /** {@code form} is null if the values are numbered in the empty table {@code values}. */
+  public KeyCoder(ValueOrder order, @Nullable Form form, KeyTable values) {
     this.order = order;
     this.form = form;
-    this.values = new KeyTable(memory);
+    this.values = values;
   }
 
   /** For the equality of GROUP BY and DISTINCT. */
-  public static KeyCoder of(ColumnType type, StatementMemory memory) {
+  public static KeyCoder of(ColumnType type, KeyTable values) {
     boolean numbered =
         type.kind() == TypeKind.FLOAT
             || (type.kind() == TypeKind.DECIMAL && type.length() > MAX_LONG_DIGITS);
-    return new KeyCoder(ValueOrder.of(type), numbered ? null : Form.ofColumn(type), memory);
+    return new KeyCoder(ValueOrder.of(type), numbered ? null : Form.ofColumn(type), values);
   }
 
-  /** Does the part of the work that any thread can do. */
-  public Prepared prepare(Vector vector, Allocation memory) {
+  /** Whether any thread may call {@link Prepared#find}. */
+  public boolean inMemory() {
+    return values.inMemory();
+  }
+
+  /** Does the part of the work that any thread can do. The result's size goes to {@code bytes}. */
+  public Prepared prepare(Vector vector, LongConsumer bytes) {
     if (form == null) {
       Groups distinct = Groups.of(vector.size(), List.of(vector));
       @Nullable Object[] keys = keys(vector.take(distinct.firstRows()));
-      Abandoned.unlessReserved(memory, HeapSize.of(keys) + (long) Integer.BYTES * vector.size());
-      return new Prepared(vector, distinct.ids(), keys);
+      bytes.accept(HeapSize.of(keys) + (long) Integer.BYTES * vector.size());
+      return new Prepared(
+          vector, numberOfKey -> numbered(keys, numberOfKey, distinct.ids()), new BitSet(0));
     }
-    Vector canonical = vector.form().equals(form) ? vector : Vectors.of(keys(vector));
-    if (!canonical.form().equals(form) && !canonical.isAllNull()) {
-      throw new Abandoned("a key has no 64-bit form");
-    }
-    return new Prepared(
-        form == Form.Plain.DOUBLE ? withoutNegativeZero(canonical) : canonical,
-        new int[0],
-        new Object[0]);
+    BitSet formless = new BitSet(0);
+    long[] own = vector.form().equals(form) ? vector.numbers() : converted(vector, formless);
+    long[] numbers = form == Form.Plain.DOUBLE ? withoutNegativeZero(own) : own;
+    return new Prepared(vector, _ -> numbers, formless);
   }
 
   private @Nullable Object[] keys(Vector vector) {
@@ -67,44 +70,75 @@ public final class KeyCoder {
     return keys;
   }
 
-  private static Vector withoutNegativeZero(Vector doubles) {
-    long[] bits = doubles.numbers().clone();
+  private long[] converted(Vector vector, BitSet formless) {
+    @Nullable Object[] keys = keys(vector);
+    Vector all = Vectors.of(keys);
+    if (all.form().equals(form)) {
+      return all.numbers();
+    }
+    long[] numbers = new long[keys.length];
+    for (int row = 0; row < keys.length; row++) {
+      Vector one = Vectors.repeated(keys[row], 1);
+      formless.set(row, keys[row] != null && !one.form().equals(form));
+      numbers[row] = formless.get(row) ? Vector.NULL : one.numbers()[0];
+    }
+    return numbers;
+  }
+
+  private static long[] numbered(
+      @Nullable Object[] keys, ToLongFunction<Object> numberOfKey, int[] keyOfRow) {
+    long[] numbers = new long[keys.length];
+    for (int i = 0; i < keys.length; i++) {
+      Object key = keys[i];
+      numbers[i] = key == null ? Vector.NULL : numberOfKey.applyAsLong(key);
+    }
+    return Vector.integers(numbers).take(keyOfRow).numbers();
+  }
+
+  private static long[] withoutNegativeZero(long[] doubles) {
+    long[] bits = doubles.clone();
     Arrays.setAll(bits, row -> bits[row] == Long.MIN_VALUE ? 0 : bits[row]);
-    return new Vector(bits, doubles.form());
+    return bits;
   }
 
   /** A vector whose keys have been computed. NULL stays NULL. */
   public final class Prepared {
     private final Vector vector;
-    private final int[] keyOfRow;
-    private final @Nullable Object[] keys;
+    private final Function<ToLongFunction<Object>, long[]> numbers;
 
-    private Prepared(Vector vector, int[] keyOfRow, @Nullable Object[] keys) {
+    /** The rows whose values have no number in the coder's form. They appear as NULL. */
+    private final BitSet formless;
+
+    private Prepared(
+        Vector vector, Function<ToLongFunction<Object>, long[]> numbers, BitSet formless) {
       this.vector = vector;
-      this.keyOfRow = keyOfRow;
-      this.keys = keys;
+      this.numbers = numbers;
+      this.formless = formless;
+    }
+
+    /** Whether every value has a number, as {@link #intern} requires. */
+    public boolean isComplete() {
+      return formless.isEmpty();
     }
 
     /** One thread at a time. */
     public long[] intern() {
-      return numbers(values::intern);
+      return numbers.apply(values::intern);
     }
 
-    /** Any thread, once nothing is interned any more. Unknown values equal no known one. */
+    /** Unknown values equal no known one. See also {@link #markFormless}. */
     public long[] find() {
-      return numbers(key -> Math.max(UNKNOWN, values.find(key)));
+      return numbers.apply(key -> Math.max(UNKNOWN, values.find(key)));
     }
 
-    private long[] numbers(ToLongFunction<Object> numberOfKey) {
-      if (form != null) {
-        return vector.numbers();
-      }
-      long[] numbers = new long[keys.length];
-      for (int i = 0; i < keys.length; i++) {
-        Object key = keys[i];
-        numbers[i] = key == null ? Vector.NULL : numberOfKey.applyAsLong(key);
-      }
-      return Vector.integers(numbers).take(keyOfRow).numbers();
+    /** Corrects the results of a search for the rows whose values have no number. */
+    public void markFormless(int[] found) {
+      formless.stream().forEach(row -> found[row] = LongTable.ABSENT);
+    }
+
+    /** The key of a row, as the row operators compute it. */
+    public @Nullable Object key(int row) {
+      return order.key(vector.get(row));
     }
   }
 }

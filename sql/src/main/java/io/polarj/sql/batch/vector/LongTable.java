@@ -15,6 +15,9 @@ public final class LongTable {
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
   private static final int MAX_LENGTH = 1 << 30;
 
+  /** The size of an empty table, which is never refused. */
+  private static final int UNCOUNTED_BITS = 4;
+
   /** A slot holds a key's number plus one, and then the key. Probing is linear. */
   private final int stride;
 
@@ -32,6 +35,17 @@ public final class LongTable {
 
   public int size() {
     return size;
+  }
+
+  /** Grows now, so that this many more keys can be added without a refusal. */
+  public void reserve(int moreKeys) {
+    int newBits = bits;
+    while ((long) size + moreKeys > (3L << newBits) / 4) {
+      newBits++;
+    }
+    if (newBits > bits) {
+      resize(newBits);
+    }
   }
 
   /** The number of each row's key, which is added if it is absent. */
@@ -98,10 +112,12 @@ public final class LongTable {
   private void resize(int newBits) {
     long length = (long) stride << newBits;
     if (length > MAX_LENGTH) {
-      throw new Abandoned("too many keys for a hash table");
+      throw new OutOfWorkMemory();
     }
     long[] old = slots;
-    growth.accept((length - old.length) * Long.BYTES);
+    if (newBits > UNCOUNTED_BITS) {
+      growth.accept((length - old.length) * Long.BYTES);
+    }
     slots = new long[(int) length];
     bits = newBits;
     for (int from = 0; from < old.length; from += stride) {

@@ -3,12 +3,12 @@ package io.polarj.sql.batch.vector;
 import io.polarj.engine.api.ColumnValues;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.PartialDates;
-import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -99,15 +99,15 @@ public record Vector(long[] numbers, Form form) {
     return ordered ? Long::compare : null;
   }
 
-  /** The same values, with a dictionary of only their own, and with their memory reserved. */
-  public Vector kept(Allocation memory) {
-    Abandoned.unlessReserved(memory, Batch.OBJECT_BYTES + (long) Long.BYTES * numbers.length);
+  /** The same values, with a dictionary of only their own, whose size goes to {@code bytes}. */
+  public Vector kept(LongConsumer bytes) {
+    bytes.accept(Batch.OBJECT_BYTES + (long) Long.BYTES * numbers.length);
     if (!(form instanceof Form.Dictionary)) {
       return this;
     }
     Groups distinct = Groups.of(numbers.length, List.of(this));
     @Nullable Object[] entries = take(distinct.firstRows()).boxed();
-    Abandoned.unlessReserved(memory, HeapSize.of(entries));
+    bytes.accept(HeapSize.of(entries));
     return Vectors.ofEntries(entries).take(distinct.ids());
   }
 

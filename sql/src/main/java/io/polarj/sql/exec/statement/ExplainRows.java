@@ -19,7 +19,6 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.TableAccess;
-import io.polarj.sql.operator.ValuesNode;
 import io.polarj.sql.operator.VirtualScanNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
 import io.polarj.sql.operator.join.DependentJoinNode;
@@ -184,7 +183,6 @@ final class ExplainRows {
         access(scan.access(), sorted);
         addExtra(block, block.rows.size() - 1, "Using batches");
       }
-      case BatchedRows rows when rows.plan() instanceof ValuesNode -> {} // The value of a subquery.
       case BatchedRows rows -> nested(rows.plan(), sorted);
       default -> operator.inputs().forEach(input -> batches(input, sorted));
     }

@@ -3,6 +3,7 @@ package io.polarj.sql.exec.statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
@@ -59,8 +60,8 @@ record QueryPlan(
     sink.end();
   }
 
-  private static double largestEstimate(PlanNode node) {
-    return node.inputs().stream()
+  private static double largestEstimate(Operator node) {
+    return node.shownInputs().stream()
         .mapToDouble(QueryPlan::largestEstimate)
         .reduce(node.estimatedRows(), Math::max);
   }

@@ -46,6 +46,31 @@ public final class Aggregates {
         !call.isDistinct() && stateBytes != Aggregation.UNBOUNDED && isAssociative(call));
   }
 
+  /**
+   * The call over the results of finer groups instead of their rows, or null if those do not
+   * suffice. AVG then takes a sum and a count, GROUPING nothing, and every other call its own
+   * result.
+   */
+  public static Aggregation ofFinerGroups(AggregateCall call, RelNode input) {
+    Aggregation own = accumulator(call, input);
+    ColumnType result = MySqlTypes.columnType(call.getType());
+    String name = call.getAggregation().getName();
+    Supplier<Accumulator> maker =
+        switch (name) {
+          case "MIN", "MAX", "ANY_VALUE", "GROUPING" -> own;
+          case "COUNT", "SUM" -> () -> new Sum(result, result, false);
+          case "AVG" -> () -> new AverageOfSums();
+          default -> null;
+        };
+    return maker != null && (own.mergeable() || name.equals("GROUPING"))
+        ? new Aggregation(maker, List.of(), own.stateBytes(), false)
+        : null;
+  }
+
+  public static boolean hasBoundedState(AggregateCall call) {
+    return stateBytes(call) != Aggregation.UNBOUNDED;
+  }
+
   private static long stateBytes(AggregateCall call) {
     ColumnType result = MySqlTypes.columnType(call.getType());
     if (call.getAggregation().getName().equals("GROUP_CONCAT")) {
@@ -241,6 +266,24 @@ public final class Aggregates {
         return sum.longValue();
       }
       return sum;
+    }
+  }
+
+  private static final class AverageOfSums implements Accumulator {
+    private BigDecimal sum = BigDecimal.ZERO;
+    private long count;
+
+    @Override
+    public void add(Object[] values, EvalContext context) {
+      if (values[0] instanceof Number part) {
+        sum = sum.add(Values.decimal(part));
+        count += (Long) values[1];
+      }
+    }
+
+    @Override
+    public Object result(EvalContext context) {
+      return count == 0 ? null : Numbers.divide(sum, BigDecimal.valueOf(count), context);
     }
   }
 

@@ -3,7 +3,6 @@ package io.polarj.sql.operator.aggregate;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.aggregate.Aggregation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.operator.ParallelScan;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
@@ -22,12 +21,8 @@ public record AggregateNode(
 
   @Override
   public RowSource open(Execution execution) {
-    GroupTable groups = new GroupTable(this, execution);
-    RowSource parallel =
-        calls.stream().allMatch(call -> call.aggregation().mergeable())
-            ? ParallelScan.tryOpen(input, execution, groups::preaggregate)
-            : null;
-    try (RowSource rows = parallel != null ? parallel : input.open(execution)) {
+    GroupTable groups = new GroupTable(groupFields, orders, calls, execution);
+    try (RowSource rows = input.open(execution)) {
       groups.addAll(rows);
     }
     return groups.results();

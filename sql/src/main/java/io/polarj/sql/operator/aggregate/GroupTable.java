@@ -3,7 +3,6 @@ package io.polarj.sql.operator.aggregate;
 import io.polarj.sql.expr.aggregate.Aggregation;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.operator.ParallelScan;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.spill.KeyTable;
@@ -15,19 +14,21 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * One run of an {@link AggregateNode}. Groups are numbered in the order of their first rows. They
- * are computed in memory as long as they fit. The rows of all later groups are sorted by group
- * number and then computed one group at a time. Either way, a group gets its rows in input order,
- * and the groups are returned in the same order. Not thread-safe.
+ * One run of a hash aggregation. Groups are numbered in the order of their first rows. They are
+ * computed in memory as long as they fit. The rows of all later groups are sorted by group number
+ * and then computed one group at a time. Either way, a group gets its rows in input order, and the
+ * groups are returned in the same order. Not thread-safe.
  */
-final class GroupTable {
+public final class GroupTable {
   /** This many groups stay in memory even if the size of their state is unknown. */
   private static final int MAX_UNBOUNDED_GROUPS = 8;
 
   private static final Comparator<Object[]> BY_GROUP =
       Comparator.comparingLong(deferred -> (Long) deferred[0]);
 
-  private final AggregateNode node;
+  private final int[] groupFields;
+  private final ValueOrder[] orders;
+  private final List<AggregateNode.Call> calls;
   private final Execution execution;
   private final Grouping grouping;
   private final KeyTable keys;
@@ -39,25 +40,28 @@ final class GroupTable {
   /** Pairs of a group number and a row. Null while all groups are in memory. */
   private RowSorter deferred;
 
-  GroupTable(AggregateNode node, Execution execution) {
-    this.node = node;
+  public GroupTable(
+      int[] groupFields, ValueOrder[] orders, List<AggregateNode.Call> calls, Execution execution) {
+    this.groupFields = groupFields;
+    this.orders = orders;
+    this.calls = calls;
     this.execution = execution;
-    this.grouping = new Grouping(node.groupFields(), node.calls(), execution);
+    this.grouping = new Grouping(groupFields, calls, execution);
     this.keys = new KeyTable(execution.memory());
     this.allocation = execution.memory().allocateBuffer();
     long bytes = 0;
-    for (AggregateNode.Call call : node.calls()) {
+    for (AggregateNode.Call call : calls) {
       bytes += call.aggregation().stateBytes();
     }
     this.bounded = bytes < Aggregation.UNBOUNDED;
     this.stateBytes = bounded ? bytes : 0;
-    if (node.groupFields().length == 0) {
+    if (groupFields.length == 0) {
       groups.add(grouping.begin(Execution.NO_ROW, 0));
     }
   }
 
   void addAll(RowSource rows) {
-    Grouping.Group single = node.groupFields().length == 0 ? groups.getFirst() : null;
+    Grouping.Group single = groupFields.length == 0 ? groups.getFirst() : null;
     for (Object[] row = rows.next(); row != null; row = rows.next()) {
       execution.tick();
       if (single != null) {
@@ -68,12 +72,13 @@ final class GroupTable {
     }
   }
 
-  private void add(Object[] row) {
+  /** Adds a row of an aggregation that has group fields. */
+  public void add(Object[] row) {
     int known = keys.size();
-    int number = keys.intern(ValueOrder.key(row, node.groupFields(), node.orders()));
+    int number = keys.intern(ValueOrder.key(row, groupFields, orders));
     if (number < groups.size() || (deferred == null && tryBegin(row))) {
       grouping.add(groups.get(number), row);
-    } else if (number == known || !node.calls().isEmpty()) {
+    } else if (number == known || !calls.isEmpty()) {
       if (deferred == null) {
         deferred = new RowSorter(execution.memory(), BY_GROUP);
       }
@@ -85,7 +90,7 @@ final class GroupTable {
     if (!bounded && groups.size() == MAX_UNBOUNDED_GROUPS) {
       return false;
     }
-    Grouping.Group group = grouping.begin(first, node.groupFields().length);
+    Grouping.Group group = grouping.begin(first, groupFields.length);
     if (!allocation.tryGrow(heapBytes(group))) {
       grouping.discard(group);
       return false;
@@ -94,58 +99,12 @@ final class GroupTable {
     return true;
   }
 
-  /** Groups one part of a parallel scan. It runs on a worker, and reads only constant fields. */
-  ParallelScan.Result preaggregate(RowSource rows, Execution worker) {
-    Grouping partial = new Grouping(node.groupFields(), node.calls(), worker);
-    if (node.groupFields().length == 0) {
-      Grouping.Group all = partial.begin(Execution.NO_ROW, 0);
-      for (Object[] row = rows.next(); row != null; row = rows.next()) {
-        partial.add(all, row);
-      }
-      return () -> {
-        grouping.merge(groups.getFirst(), all);
-        return RowSource.EMPTY;
-      };
-    }
-    KeyTable partialKeys = new KeyTable(worker.memory());
-    Allocation memory = worker.memory().allocateBuffer();
-    List<Grouping.Group> partialGroups = new ArrayList<>();
-    for (Object[] row = rows.next(); row != null; row = rows.next()) {
-      int number = partialKeys.intern(ValueOrder.key(row, node.groupFields(), node.orders()));
-      if (number == partialGroups.size()) {
-        partialGroups.add(partial.begin(row, node.groupFields().length));
-        ParallelScan.reserve(memory, heapBytes(partialGroups.getLast()));
-      }
-      partial.add(partialGroups.get(number), row);
-    }
-    return () -> tryMerge(partialKeys, partialGroups) ? RowSource.EMPTY : null;
-  }
-
-  /** Partial groups cannot spill, so they are merged only if all of them fit. */
-  private boolean tryMerge(KeyTable partialKeys, List<Grouping.Group> partialGroups) {
-    if (deferred != null
-        || !allocation.tryGrow(partialGroups.stream().mapToLong(this::heapBytes).sum())) {
-      return false;
-    }
-    for (int i = 0; i < partialGroups.size(); i++) {
-      Grouping.Group later = partialGroups.get(i);
-      int number = keys.intern(partialKeys.key(i));
-      if (number == groups.size()) {
-        groups.add(grouping.adopt(later));
-      } else {
-        grouping.merge(groups.get(number), later);
-        allocation.add(-heapBytes(later));
-      }
-    }
-    return true;
-  }
-
   private long heapBytes(Grouping.Group group) {
     return group.heapBytes() + stateBytes;
   }
 
   /** Ends the input. Closing the source releases the table. */
-  RowSource results() {
+  public RowSource results() {
     keys.close();
     return new Results(deferred == null ? Collections.emptyIterator() : deferred.sorted());
   }
@@ -172,7 +131,7 @@ final class GroupTable {
 
     private Object[] nextDeferred() {
       Object number = lookahead[0];
-      Grouping.Group group = grouping.begin((Object[]) lookahead[1], node.groupFields().length);
+      Grouping.Group group = grouping.begin((Object[]) lookahead[1], groupFields.length);
       while (lookahead != null && lookahead[0].equals(number)) {
         execution.tick();
         grouping.add(group, (Object[]) lookahead[1]);

@@ -101,19 +101,6 @@ final class Grouping implements AutoCloseable {
     }
   }
 
-  /** Takes over a partial group from a worker. */
-  Group adopt(Group partial) {
-    begun++;
-    return partial;
-  }
-
-  /** Adds a partial group whose rows follow those of {@code group}. */
-  void merge(Group group, Group later) {
-    for (int i = 0; i < calls.length; i++) {
-      group.accumulators[i].merge(later.accumulators[i], execution);
-    }
-  }
-
   /** Returns the group's row and releases its state. */
   Object[] end(Group group) {
     for (int i = 0; i < calls.length; i++) {

@@ -27,7 +27,6 @@ public record SegmentedAggregateNode(
   }
 
   private final class Groups implements RowSource {
-    private final AggregateNode bySegment = new AggregateNode(input, groupFields, orders, calls, 1);
     private final Execution execution;
     private final RowSource rows;
     private RowSource groups = RowSource.EMPTY;
@@ -49,7 +48,7 @@ public record SegmentedAggregateNode(
       if (group == null && lookahead != null) {
         groups.close();
         groups = RowSource.EMPTY;
-        GroupTable table = new GroupTable(bySegment, execution);
+        GroupTable table = new GroupTable(groupFields, orders, calls, execution);
         table.addAll(segment(lookahead));
         groups = table.results();
         group = groups.next();

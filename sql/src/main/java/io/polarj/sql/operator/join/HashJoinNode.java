@@ -3,13 +3,9 @@ package io.polarj.sql.operator.join;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
-import io.polarj.sql.operator.ParallelScan;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
-import io.polarj.sql.operator.Stage;
-import io.polarj.sql.operator.StagedNode;
 import io.polarj.sql.operator.order.ValueOrder;
-import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.RowMultimap;
 import java.util.List;
 
@@ -29,43 +25,11 @@ public record HashJoinNode(
     Expr condition,
     JoinKind kind,
     double estimatedRows)
-    implements StagedNode {
+    implements PlanNode {
+
   @Override
   public RowSource open(Execution execution) {
-    RowSource parallel = ParallelScan.tryOpen(this, execution, ParallelScan::buffer);
-    if (parallel != null) {
-      return parallel;
-    }
-    HashTable table = new HashTable();
-    return new Join(left.open(execution), table, execution, table::release);
-  }
-
-  @Override
-  public PlanNode input() {
-    return left;
-  }
-
-  /** The probe side as a stage. Workers can share its hash table if that stays in memory. */
-  @Override
-  public Stage newStage() {
-    return new HashTable();
-  }
-
-  /** Returns null if any key part is NULL, because such a row matches no other. */
-  private static Object key(
-      Object[] row, Expr[] expressions, ValueOrder[] orders, Execution execution) {
-    if (expressions.length == 1) {
-      return orders[0].key(expressions[0].eval(row, execution));
-    }
-    Object[] parts = new Object[expressions.length];
-    for (int i = 0; i < parts.length; i++) {
-      Object value = expressions[i].eval(row, execution);
-      if (value == null) {
-        return null;
-      }
-      parts[i] = orders[i].key(value);
-    }
-    return new HashKey(parts);
+    return new Join(left.open(execution), execution);
   }
 
   @Override
@@ -83,42 +47,13 @@ public record HashJoinNode(
     return List.of(left, right);
   }
 
-  private final class HashTable implements Stage {
-    private RowMultimap rows;
-
-    /** Built for the first left row, on the session's thread. */
-    RowMultimap rows(Execution execution) {
-      if (rows == null) {
-        rows = build(execution);
-      }
-      return rows;
-    }
-
-    @Override
-    public RowSource over(RowSource leftRows, Execution execution) {
-      return new Join(leftRows, this, execution, () -> {});
-    }
-
-    @Override
-    public boolean shareable() {
-      return rows != null && rows.inMemory();
-    }
-
-    @Override
-    public void release() {
-      if (rows != null) {
-        rows.close();
-      }
-    }
-  }
-
   private RowMultimap build(Execution execution) {
     execution.count(StatusCounter.SELECT_FULL_JOIN);
     RowMultimap table = new RowMultimap(execution.memory());
     try (RowSource rows = right.open(execution)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         execution.tick();
-        Object key = key(row, rightKeys, orders, execution);
+        Object key = ValueOrder.joinKey(row, rightKeys, orders, execution);
         if (key != null) {
           table.add(key, segments.extract(row));
         }
@@ -129,19 +64,18 @@ public record HashJoinNode(
 
   private final class Join implements RowSource {
     private final RowSource probe;
-    private final HashTable shared;
     private final Execution execution;
-    private final Runnable onClose;
+
+    /** Built for the first left row. */
     private RowMultimap table;
+
     private Object[] leftRow;
     private int candidate = RowMultimap.END;
     private boolean matched = true;
 
-    Join(RowSource probe, HashTable shared, Execution execution, Runnable onClose) {
+    Join(RowSource probe, Execution execution) {
       this.probe = probe;
-      this.shared = shared;
       this.execution = execution;
-      this.onClose = onClose;
     }
 
     @Override
@@ -168,9 +102,11 @@ public record HashJoinNode(
           matched = true;
           return null;
         }
-        table = shared.rows(execution);
+        if (table == null) {
+          table = build(execution);
+        }
         matched = false;
-        Object key = key(leftRow, leftKeys, orders, execution);
+        Object key = ValueOrder.joinKey(leftRow, leftKeys, orders, execution);
         candidate = key == null ? RowMultimap.END : table.first(key);
       }
     }
@@ -178,7 +114,9 @@ public record HashJoinNode(
     @Override
     public void close() {
       probe.close();
-      onClose.run();
+      if (table != null) {
+        table.close();
+      }
     }
   }
 }

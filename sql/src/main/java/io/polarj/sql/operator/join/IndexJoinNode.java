@@ -1,8 +1,5 @@
 package io.polarj.sql.operator.join;
 
-import io.polarj.engine.api.LockMode;
-import io.polarj.sql.context.Store;
-import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
@@ -17,13 +14,6 @@ public record IndexJoinNode(PlanNode input, TableAccess access, JoinKind kind, d
   @Override
   public RowSource over(RowSource left, Execution execution) {
     return new NestedLoop(left, row -> access.open(execution, row), kind);
-  }
-
-  /** Only the session's thread may lock rows or read a temporary table. */
-  @Override
-  public boolean shareable() {
-    return access.mode().lock() == LockMode.NONE
-        && Store.of(access.def()).has(Capability.PARALLEL_READS);
   }
 
   @Override

@@ -6,6 +6,8 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.expr.Comparison;
+import io.polarj.sql.expr.EvalContext;
+import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.value.json.JsonOrder;
@@ -102,6 +104,23 @@ public final class ValueOrder implements Comparator<Object> {
     Object[] parts = new Object[fields.length];
     for (int i = 0; i < parts.length; i++) {
       parts[i] = orders[i].key(row[fields[i]]);
+    }
+    return new HashKey(parts);
+  }
+
+  /** Returns null if any key part is NULL, because such a row matches no other. */
+  public static Object joinKey(
+      Object[] row, Expr[] expressions, ValueOrder[] orders, EvalContext context) {
+    if (expressions.length == 1) {
+      return orders[0].key(expressions[0].eval(row, context));
+    }
+    Object[] parts = new Object[expressions.length];
+    for (int i = 0; i < parts.length; i++) {
+      Object value = expressions[i].eval(row, context);
+      if (value == null) {
+        return null;
+      }
+      parts[i] = orders[i].key(value);
     }
     return new HashKey(parts);
   }

@@ -5,8 +5,8 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
 
 /**
- * An EXISTS or IN that probes an index for each row, until the probes of this execution have cost
- * as much as {@code budget} rows. It then materializes the subquery. The choice therefore needs no
+ * A subquery that probes an index for each row, until the probes of this execution have cost as
+ * much as {@code budget} rows. It then materializes the subquery. The choice therefore needs no
  * estimate of the number of outer rows, and suits every execution of a cached plan.
  */
 public record AdaptiveSubQuery(Expr probe, Expr materialized, int slot, double budget)
@@ -14,7 +14,7 @@ public record AdaptiveSubQuery(Expr probe, Expr materialized, int slot, double b
 
   @Override
   public Object eval(Object[] row, EvalContext context) {
-    Execution execution = (Execution) context;
+    Execution execution = (Execution) context.statement();
     long spent = execution.slot(slot) instanceof Long work ? work : 0;
     if (spent > budget) {
       return materialized.eval(row, context);

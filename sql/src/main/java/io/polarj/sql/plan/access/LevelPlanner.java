@@ -169,6 +169,24 @@ public abstract class LevelPlanner {
     return new Planned(new ScanNode(access), path.rows(), path.scanned(), false);
   }
 
+  /**
+   * Moves the conditions to the front that an index would apply. The others then see the same rows
+   * as after an index scan, and raise the same warnings.
+   */
+  public List<RexNode> keyConditionsFirst(
+      TableScan scan, List<RexNode> conditions, ImmutableBitSet columns) {
+    if (conditions.size() < 2) {
+      return conditions;
+    }
+    Set<RexNode> rest =
+        Set.copyOf(
+            new AccessPaths(scan, 0, context, compilation)
+                .best(
+                    conditions, ImmutableBitSet.of(), columns, List.of(), Double.POSITIVE_INFINITY)
+                .rest());
+    return conditions.stream().sorted(Comparator.comparing(rest::contains)).toList();
+  }
+
   /** The number of input rows that a LIMIT and its OFFSET read, if it is known at planning time. */
   public double rowsRead(Sort sort) {
     return peek(sort.fetch, Double.POSITIVE_INFINITY) + peek(sort.offset, 0);

@@ -45,6 +45,17 @@ public final class Subtree {
         : rel.getInputs().stream().flatMap(Subtree::tables);
   }
 
+  /** The subqueries in the tree's expressions, without those nested in them. */
+  public static Stream<RexSubQuery> subQueries(RelNode rel) {
+    return Stream.concat(
+        subQueries(expressions(rel)), rel.getInputs().stream().flatMap(Subtree::subQueries));
+  }
+
+  public static Stream<RexSubQuery> subQueries(List<RexNode> expressions) {
+    return expressions.stream()
+        .flatMap(node -> References.of(node, Set.of()).subQueries().stream());
+  }
+
   /** Whether the tree only filters, projects and joins tables. */
   public static boolean joinsTables(RelNode rel) {
     return switch (rel) {

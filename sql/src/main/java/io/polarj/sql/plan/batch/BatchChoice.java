@@ -3,24 +3,27 @@ package io.polarj.sql.plan.batch;
 import io.polarj.sql.batch.BatchNode;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchProfile;
-import io.polarj.sql.expr.Expr;
 import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowWiseNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
-import io.polarj.sql.operator.order.LimitNode;
+import io.polarj.sql.operator.order.Limits;
+import io.polarj.sql.operator.order.RowOrder;
 import io.polarj.sql.operator.order.SortNode;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.estimate.QueryCost;
+import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.plan.rewrite.LateSelectList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -28,11 +31,15 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for the parts of one query level whether they run on rows or on batches. It compares each
- * aggregation, and each largest part between aggregations. Single-use.
+ * Decides for the parts of one query level whether they run on rows or on batches. A part is an
+ * aggregation, a sort with a limit, or a largest tree of scans, filters and joins. An operator
+ * without a batch form ends a part, and its inputs are parts of their own. Single-use.
  */
 @NullMarked
 public final class BatchChoice {
@@ -41,10 +48,12 @@ public final class BatchChoice {
 
   private static final double STARTUP_COST = 2000;
 
-  /** Batches keep the whole result of a scan or a join, which rows would pass on one by one. */
-  private static final double BUFFERED_ROW_COST = 2;
+  /**
+   * Rows that only pass from a table to the client need not be decoded, unlike those of batches.
+   */
+  private static final double PASSED_ROW_COST = 2;
 
-  private static final double MAX_BUFFERED_ROWS = 500_000;
+  private static final double BOXED_FIELD_COST = 0.03;
 
   private final LevelPlanner level;
   private final BiFunction<RelNode, Request, Planned> byRows;
@@ -58,34 +67,21 @@ public final class BatchChoice {
   }
 
   public Planned plan(RelNode rel, Request request) {
-    if (!isPart(rel, request)) {
-      return byRows.apply(rel, request);
-    }
     boolean wasEnclosed = enclosed;
-    enclosed = true;
+    boolean part = isPart(rel, request);
+    enclosed = part || (enclosed && BatchPlanner.hasBatchForm(rel)) || FloatingSums.areIn(rel);
     try {
       Planned rows = byRows.apply(rel, request);
-      BatchMode mode = level.context().batchMode();
-      boolean forced = mode == BatchMode.FORCED;
-      return (forced || (mode == BatchMode.ON && workOf(rows) >= MIN_ROW_COST))
-              && mayReplace(rel, request, rows)
-          ? cheaper(rel, request, rows, forced)
-          : rows;
+      return part ? cheaper(rel, request, rows) : rows;
     } finally {
       enclosed = wasEnclosed;
     }
   }
 
-  /** Unlike the plan's cost, this omits the rows that a LIMIT within it leaves unread. */
-  private double workOf(Planned rows) {
-    return level.context().queryCost().of(rows);
-  }
-
   private boolean isPart(RelNode rel, Request request) {
     return switch (rel) {
-      case Aggregate _ -> true;
-      case Sort sort ->
-          !enclosed && BatchPlanner.isTop(sort) && LateSelectList.ifCheaper(sort) == null;
+      case Aggregate _ -> BatchPlanner.hasBatchForm(rel);
+      case Sort sort -> BatchPlanner.isTop(sort) && LateSelectList.ifCheaper(sort) == null;
       case Filter _, Join _, TableScan _ -> !enclosed && Double.isInfinite(request.rowsRead());
       default -> false;
     };
@@ -120,53 +116,116 @@ public final class BatchChoice {
         || (Double.isFinite(request.rowsRead()) && (request.order().isEmpty() || rows.ordered()));
   }
 
-  private Planned cheaper(RelNode rel, Request request, Planned rows, boolean forced) {
-    level.context().countBatchPlan();
-    level.context().values().hasRival();
-    BatchPlanner planner = new BatchPlanner(level, byRows, forced);
-    Sort skipping = rel instanceof Sort sort && sort.offset != null ? sort : null;
-    if (skipping != null && !(rows.node() instanceof SortNode)) {
+  private Planned cheaper(RelNode rel, Request request, Planned rows) {
+    PlanContext context = level.context();
+    BatchMode mode = context.batchMode();
+    if (mode == BatchMode.OFF) {
       return rows;
     }
-    Candidate batches =
-        skipping == null ? planner.plan(rel, request.conditions()) : planner.top(skipping);
-    if (batches == null) {
+    boolean forced = mode == BatchMode.FORCED;
+    double rowCost = context.queryCost().of(rows) + subQueryWork(rel, request, rows, List.of());
+    if ((!forced && rowCost < MIN_ROW_COST) || !mayReplace(rel, request, rows)) {
       return rows;
     }
-    BatchOperator root = batches.build(request.needs().all());
-    double resultRows = Math.min(batches.rows(), rows.rows());
-    boolean streams = !(rel instanceof Aggregate || rel instanceof Sort);
-    double cost =
-        STARTUP_COST
-            + batches.cost()
-            + planner.scans().columnCost()
-            + resultRows * (streams ? BUFFERED_ROW_COST : Candidate.BOXING_COST);
-    boolean ordered = rows.ordered() && (rel instanceof Sort || request.order().isEmpty());
-    double lostOrder = rows.ordered() && !ordered ? Orders.sortCost(resultRows, resultRows) : 0;
-    boolean pays = cost + lostOrder < workOf(rows) && !(streams && resultRows > MAX_BUFFERED_ROWS);
-    if (!planner.scans().any()
-        || !(pays || forced)
-        || !FloatingSums.agree(rel, rows.node(), root)) {
+    context.countBatchPlan();
+    context.values().hasRival();
+    BatchPlanner planner = new BatchPlanner(level, forced);
+    Planned batches =
+        rel instanceof Sort sort
+            ? sorted(planner, sort, request, rows)
+            : unsorted(planner, rel, request, rows);
+    if (batches == null || !planner.scans().any()) {
       return rows;
     }
-    planner.joined().forEach(level.context()::joined);
-    level.context().recordCost(workOf(rows));
-    int[] fields = request.needs().all().toArray();
-    List<Expr> constants = planner.kernels().constants();
-    UnaryOperator<PlanNode> onBatches =
-        fallback ->
-            new BatchNode(root, batches.width(), fields, constants, fallback, BatchProfile.NONE);
-    PlanNode node =
-        skipping != null && rows.node() instanceof SortNode sort
-            ? skippedOnRows(sort, onBatches, rows.rows())
-            : onBatches.apply(rows.node());
-    return new Planned(node, rows.rows(), Math.min(cost, rows.cost()), ordered);
+    double lostOrder =
+        rows.ordered() && !batches.ordered() ? Orders.sortCost(rows.rows(), rows.rows()) : 0;
+    double remaining = subQueryWork(rel, request, rows, planner.joined());
+    if (!forced && batches.cost() + lostOrder + remaining >= rowCost) {
+      return rows;
+    }
+    double replaced =
+        context.queryCost().work(rows) + subQueryWork(rel, request, rows, List.of()) - remaining;
+    planner.joined().forEach(context::joined);
+    return context
+        .queryCost()
+        .replacesRows(
+            new Planned(
+                batches.node(), rows.rows(), Math.min(batches.cost(), rowCost), batches.ordered()),
+            replaced);
   }
 
-  /** OFFSET stays a row operator, because FOUND_ROWS() counts the rows that it skips. */
-  private static PlanNode skippedOnRows(
-      SortNode sort, UnaryOperator<PlanNode> onBatches, double rows) {
-    SortNode first = new SortNode(sort.input(), sort.order(), sort.limits().includingSkipped());
-    return new LimitNode(onBatches.apply(first), sort.limits(), rows);
+  /** The work of the part's subqueries, other than the omitted ones. */
+  private double subQueryWork(
+      RelNode rel, Request request, Planned rows, List<RexSubQuery> omitted) {
+    List<SubQueryPlan> plans =
+        level
+            .context()
+            .subQueryPlans(() ->
+                Stream.concat(Subtree.subQueries(rel), Subtree.subQueries(request.conditions()))
+                    .filter(query -> omitted.stream().noneMatch(other -> other.rel == query.rel)));
+    QueryCost cost = level.context().queryCost();
+    return plans.isEmpty() ? 0 : cost.work(rows, plans) - cost.work(rows);
+  }
+
+  private @Nullable Planned unsorted(
+      BatchPlanner planner, RelNode rel, Request request, Planned rows) {
+    Candidate candidate = planner.plan(rel, request.conditions());
+    if (candidate == null) {
+      return null;
+    }
+    ImmutableBitSet fields = request.needs().all();
+    BatchOperator root = candidate.build(fields);
+    if (!FloatingSums.agree(rel, rows.node(), root)) {
+      return null;
+    }
+    boolean passed =
+        !(rel instanceof Aggregate)
+            && !request.needs().passed().isEmpty()
+            && request.order().isEmpty();
+    double resultRows = Math.min(candidate.rows(), rows.rows());
+    return new Planned(
+        new BatchNode(root, fields.toArray(), BatchProfile.NONE),
+        resultRows,
+        cost(planner, candidate) + resultRows * (passed ? PASSED_ROW_COST : boxingCost(fields)),
+        rows.ordered() && request.order().isEmpty());
+  }
+
+  /** Batches select the candidates, and the row operator sorts these. */
+  private Planned sorted(BatchPlanner planner, Sort sort, Request request, Planned rows) {
+    RowOrder order =
+        Orders.rowOrder(
+            sort.getRowType(),
+            sort.getCollation().getFieldCollations().stream()
+                .map(key ->
+                    new Request.FieldOrder(key.getFieldIndex(), key.direction.isDescending()))
+                .toList());
+    Limits limits =
+        new Limits(
+            level.compilation().compile(sort.fetch),
+            sort.offset == null ? null : level.compilation().compile(sort.offset));
+    Candidate top = planner.top(sort, order, limits);
+    ImmutableBitSet fields =
+        request
+            .needs()
+            .plus(ImmutableBitSet.of(sort.getCollation().getKeys()))
+            .plus(level.fields(request.conditions()))
+            .all();
+    PlanNode candidates = new BatchNode(top.build(fields), fields.toArray(), BatchProfile.NONE);
+    double cost =
+        cost(planner, top)
+            + top.rows() * boxingCost(fields)
+            + Orders.sortCost(top.rows(), top.rows());
+    return level.filtered(
+        new Planned(new SortNode(candidates, order, limits), rows.rows(), cost, rows.ordered()),
+        request.conditions());
+  }
+
+  /** Call it after the operators have been built. */
+  private static double cost(BatchPlanner planner, Candidate candidate) {
+    return STARTUP_COST + candidate.cost() + planner.scans().columnCost();
+  }
+
+  private static double boxingCost(ImmutableBitSet fields) {
+    return Candidate.BOXING_COST + BOXED_FIELD_COST * fields.cardinality();
   }
 }

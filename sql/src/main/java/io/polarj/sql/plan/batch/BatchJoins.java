@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexNode;
@@ -51,7 +50,7 @@ final class BatchJoins {
     this.joins = new HashJoins(planner, BatchPlanner.width(join));
   }
 
-  /** Null for a join with hints, too many inputs, or a subquery that cannot become a join. */
+  /** Null for a join with hints, too many inputs, or a subquery in the ON of an outer join. */
   @Nullable Candidate plan() {
     List<JoinInput> inputs = graph.inputs();
     if (inputs.size() > MAX_INPUTS
@@ -132,9 +131,8 @@ final class BatchJoins {
     double rows = left.rows().rows() * matches(shared, left, right, input);
     if (input.optional()) {
       double withUnmatched = Math.max(rows, left.rows().rows());
-      return Objects.requireNonNull(
-          planner.filtered(
-              joins.join(BatchJoin.Kind.LEFT, left, right, shared, withUnmatched), where));
+      return planner.filtered(
+          joins.join(BatchJoin.Kind.LEFT, left, right, shared, withUnmatched), where);
     }
     return left.rows().rows() < right.rows().rows()
         ? joins.join(BatchJoin.Kind.INNER, right, left, shared, rows)

@@ -4,19 +4,19 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.batch.BatchFilter;
 import io.polarj.sql.batch.BatchProject;
 import io.polarj.sql.batch.BatchTop;
+import io.polarj.sql.batch.BatchUnion;
 import io.polarj.sql.batch.BatchedRows;
 import io.polarj.sql.batch.OnlyIf;
 import io.polarj.sql.batch.aggregate.BatchAggregate;
 import io.polarj.sql.batch.aggregate.Call;
 import io.polarj.sql.batch.kernel.Kernel;
-import io.polarj.sql.expr.Expr;
+import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.aggregate.Aggregates;
-import io.polarj.sql.expr.aggregate.Aggregation;
 import io.polarj.sql.operator.order.Limits;
+import io.polarj.sql.operator.order.RowOrder;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Conditions;
-import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.estimate.DistinctValues;
@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -39,6 +39,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -48,21 +49,19 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a relational expression as batch operators. A part that has no batch form, or whose rows an
- * index finds at less cost, keeps its row plan. Single-use.
+ * Plans a relational expression as batch operators. An operator that has no batch form, or a table
+ * whose rows an index finds at less cost, works on rows. Single-use.
  */
 @NullMarked
 final class BatchPlanner {
   private final LevelPlanner level;
-  private final BiFunction<RelNode, Request, Planned> byRows;
   private final boolean forced;
   private final KernelCompiler kernels;
   private final ColumnScans scans;
   private final List<RexSubQuery> joined = new ArrayList<>();
 
-  BatchPlanner(LevelPlanner level, BiFunction<RelNode, Request, Planned> byRows, boolean forced) {
+  BatchPlanner(LevelPlanner level, boolean forced) {
     this.level = level;
-    this.byRows = byRows;
     this.forced = forced;
     this.kernels = new KernelCompiler(level.compilation());
     this.scans = new ColumnScans(level, kernels);
@@ -89,9 +88,26 @@ final class BatchPlanner {
     return sort.fetch != null && !sort.getCollation().getKeys().isEmpty();
   }
 
+  /** Whether the topmost operator can work on batches. */
+  static boolean hasBatchForm(RelNode rel) {
+    return switch (rel) {
+      case TableScan _, Filter _, Join _ -> true;
+      case Project project -> project.getProjects().stream().noneMatch(BatchPlanner::searches);
+      case Union union -> union.all;
+      case Aggregate aggregate ->
+          aggregate.getGroupType() == Aggregate.Group.SIMPLE
+              && aggregate.getAggCallList().stream()
+                  .allMatch(call -> !call.hasFilter() && Aggregates.hasBoundedState(call));
+      default -> false;
+    };
+  }
+
   /** The rows that satisfy the conditions. Null if the topmost operator has no batch form. */
   @Nullable Candidate plan(RelNode rel, List<RexNode> conditions) {
     level.context().step();
+    if (!hasBatchForm(rel)) {
+      return null;
+    }
     if (rel instanceof Filter filter) {
       List<RexNode> all = new ArrayList<>(Conditions.split(filter.getCondition()));
       all.addAll(conditions);
@@ -109,11 +125,10 @@ final class BatchPlanner {
           case Join join -> new BatchJoins(this, join, plain).plan();
           case Project project -> filtered(project(project), plain);
           case Aggregate aggregate -> filtered(aggregate(aggregate), plain);
-          case Sort sort when isTop(sort) && sort.offset == null ->
-              filtered(cheaper(top(sort), rowPlan(sort, List.of())), plain);
+          case Union union -> filtered(union(union), plain);
           default -> null;
         };
-    return withSubQueries(rel, rows, subQueries);
+    return rows == null ? null : withSubQueries(rel, rows, subQueries);
   }
 
   private boolean isConstant(RexNode condition) {
@@ -128,15 +143,17 @@ final class BatchPlanner {
             input.cost(),
             input.width(),
             needed ->
-                new OnlyIf(input.build(needed), kernels.conjunction(constants), input.rows()));
+                new OnlyIf(
+                    input.build(needed),
+                    Objects.requireNonNull(level.conjunction(constants)),
+                    input.rows()));
   }
 
   /** Applies conditions with subqueries to the rows of {@code rel}. */
-  @Nullable Candidate withSubQueries(
-      RelNode rel, @Nullable Candidate rows, List<RexNode> conditions) {
+  Candidate withSubQueries(RelNode rel, Candidate rows, List<RexNode> conditions) {
     Candidate rest = rows;
     for (RexNode condition : conditions) {
-      rest = rest == null ? null : new SubQueryJoins(this, rel, rest).filtered(condition);
+      rest = new SubQueryJoins(this, rel, rest).filtered(condition);
     }
     return rest;
   }
@@ -150,7 +167,7 @@ final class BatchPlanner {
   private Candidate rowPlan(RelNode rel, List<RexNode> conditions) {
     Function<ImmutableBitSet, Planned> plan =
         needed ->
-            byRows.apply(rel, Request.of(RequiredFields.evaluated(needed)).conditions(conditions));
+            level.plan(rel, Request.of(RequiredFields.evaluated(needed)).conditions(conditions));
     int width = width(rel);
     Planned estimate = plan.apply(ImmutableBitSet.of());
     return new Candidate(
@@ -179,8 +196,8 @@ final class BatchPlanner {
             || call.getOperands().stream().anyMatch(BatchPlanner::searches));
   }
 
-  @Nullable Candidate filtered(@Nullable Candidate input, List<RexNode> conditions) {
-    if (input == null || conditions.isEmpty()) {
+  Candidate filtered(Candidate input, List<RexNode> conditions) {
+    if (conditions.isEmpty()) {
       return input;
     }
     double rows = input.rows() * Conditions.selectivity(conditions);
@@ -195,11 +212,18 @@ final class BatchPlanner {
                 rows));
   }
 
-  private @Nullable Candidate project(Project project) {
-    List<RexNode> items = project.getProjects();
-    return items.stream().allMatch(item -> LogicalRewrites.plain(item) && !searches(item))
-        ? projected(input(project.getInput(), List.of()), items)
-        : null;
+  private Candidate project(Project project) {
+    return projected(input(project.getInput(), List.of()), project.getProjects());
+  }
+
+  private Candidate union(Union union) {
+    List<Candidate> arms = union.getInputs().stream().map(arm -> input(arm, List.of())).toList();
+    double rows = arms.stream().mapToDouble(Candidate::rows).sum();
+    return new Candidate(
+        rows,
+        arms.stream().mapToDouble(Candidate::cost).sum(),
+        width(union),
+        needed -> new BatchUnion(arms.stream().map(arm -> arm.build(needed)).toList(), rows));
   }
 
   /** The rows with the value of an expression as an additional field. */
@@ -238,7 +262,7 @@ final class BatchPlanner {
         });
   }
 
-  private @Nullable Candidate aggregate(Aggregate aggregate) {
+  private Candidate aggregate(Aggregate aggregate) {
     RelNode rows = aggregate.getInput();
     List<Call> calls = new ArrayList<>();
     ImmutableBitSet.Builder read = aggregate.getGroupSet().rebuild();
@@ -250,14 +274,8 @@ final class BatchPlanner {
               types(rows, written.getArgList()),
               MySqlTypes.columnType(written.getType()),
               Aggregates.accumulator(written, rows));
-      if (written.hasFilter() || call.aggregation().stateBytes() == Aggregation.UNBOUNDED) {
-        return null;
-      }
       calls.add(call);
       read.addAll(written.getArgList());
-    }
-    if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
-      return null;
     }
     ImmutableBitSet keys = aggregate.getGroupSet();
     ImmutableBitSet fields = read.build();
@@ -278,33 +296,19 @@ final class BatchPlanner {
     return Math.max(1, counted > 0 ? Math.min(rows, counted) : rows / 3);
   }
 
-  /** The first rows of a sort, including those that its OFFSET skips. */
-  Candidate top(Sort sort) {
+  /** The rows that can be among the first of a sort, including those that its OFFSET skips. */
+  Candidate top(Sort sort, RowOrder order, Limits limits) {
     Candidate input = input(sort.getInput(), List.of());
-    List<Request.FieldOrder> order =
-        sort.getCollation().getFieldCollations().stream()
-            .map(key -> new Request.FieldOrder(key.getFieldIndex(), key.direction.isDescending()))
-            .toList();
     List<Integer> keys = sort.getCollation().getKeys();
-    Expr limit = level.compilation().compile(sort.fetch);
-    Limits limits =
-        new Limits(limit, sort.offset == null ? null : level.compilation().compile(sort.offset));
-    double rows = Math.min(input.rows(), level.rowsRead(sort));
+    double perBatch = level.rowsRead(sort);
+    double rows = Math.min(input.rows(), perBatch * Math.ceil(input.rows() / Batch.MAX_ROWS));
     return new Candidate(
         rows,
-        input.cost() + input.rows() * Candidate.STEP_COST + Orders.sortCost(rows, rows),
+        input.cost() + input.rows() * Candidate.STEP_COST,
         input.width(),
-        needed -> {
-          ImmutableBitSet kept = needed.union(ImmutableBitSet.of(keys));
-          return new BatchTop(
-              input.build(kept),
-              Orders.rowOrder(sort.getRowType(), order),
-              types(sort, keys),
-              limits.includingSkipped(),
-              input.width(),
-              kept.toArray(),
-              rows);
-        });
+        needed ->
+            new BatchTop(
+                input.build(needed), order, types(sort, keys), limits.includingSkipped(), rows));
   }
 
   private static List<ColumnType> types(RelNode rel, List<Integer> fields) {

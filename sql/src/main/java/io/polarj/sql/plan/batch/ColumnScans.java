@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
 
 /** Plans the column scans of one batch plan, and estimates what their columns cost. Single-use. */
@@ -63,7 +64,9 @@ final class ColumnScans {
         rows * (rows * MIN_ROW_BYTES <= cacheBytes ? CACHED_ROW_COST : DECODED_ROW_COST),
         def.columns().size(),
         needed -> {
-          int[] columns = needed.union(level.fields(conditions)).toArray();
+          ImmutableBitSet read = needed.union(level.fields(conditions));
+          int[] columns = read.toArray();
+          List<RexNode> ordered = level.keyConditionsFirst(scan, conditions, read);
           double bytes =
               rows * IntStream.of(columns).map(i -> bytes(def.columns().get(i).type())).sum();
           built++;
@@ -71,8 +74,8 @@ final class ColumnScans {
           return new BatchScan(
               ((ScanNode) clustered.node()).access(),
               columns,
-              kernels.conjunction(conditions),
-              kernels.bounds(conditions),
+              kernels.conjunction(ordered),
+              kernels.bounds(ordered),
               matchingRows);
         });
   }

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.batch;
 
+import io.polarj.sql.batch.BatchNode;
 import io.polarj.sql.batch.aggregate.BatchAggregate;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.bind.rel.WindowRel;
@@ -55,7 +56,13 @@ public final class FloatingSums {
     return !areIn(rel) || (readsInTableOrder(rows) && aggregatesInTableOrder(batches));
   }
 
-  private static boolean areIn(RelNode rel) {
+  /** Like {@link #agree(RelNode, PlanNode, BatchOperator)}, for two plans of an aggregation. */
+  public static boolean agree(Aggregate aggregate, PlanNode one, PlanNode other) {
+    return !areWithin(aggregate)
+        || (isOneTable(aggregate.getInput()) && readsInTableOrder(one) && readsInTableOrder(other));
+  }
+
+  static boolean areIn(RelNode rel) {
     return switch (rel) {
       case Aggregate aggregate ->
           aggregate.getAggCallList().stream().anyMatch(Aggregates::roundsByOrder);
@@ -83,6 +90,7 @@ public final class FloatingSums {
               && !access.reverse()
               && (access.partitions() == null
                   || (access.type() == AccessType.SCAN && !access.partitions().ordered()));
+      case BatchNode batches -> aggregatesInTableOrder(batches.root());
       case FilterNode _,
           ConstantFilterNode _,
           ProjectNode _,

@@ -7,6 +7,7 @@ import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Plans one hash join of two candidates, whose fields are disjoint parts of one row. */
 @NullMarked
@@ -23,9 +24,7 @@ record HashJoins(BatchPlanner planner, int width) {
     List<EqualityKey> keys = new ArrayList<>();
     List<RexNode> rest = new ArrayList<>();
     for (RexNode condition : conditions) {
-      EqualityKey key =
-          EqualityKey.of(
-              condition, left -> readsOnly(left, probe), right -> readsOnly(right, build));
+      EqualityKey key = key(condition, probe, build);
       if (key != null) {
         keys.add(key);
       } else {
@@ -52,8 +51,8 @@ record HashJoins(BatchPlanner planner, int width) {
           ImmutableBitSet read = needed.union(planner.level().fields(conditions));
           return new BatchJoin(
               kind,
-              input(probe, read),
-              input(build, read),
+              input(probe, read, read),
+              input(build, read, needed.union(planner.level().fields(rest))),
               keys.stream().map(planner.kernels()::joinKey).toList(),
               planner.kernels().conjunction(rest),
               probeFirst,
@@ -62,9 +61,16 @@ record HashJoins(BatchPlanner planner, int width) {
         });
   }
 
-  private static BatchJoin.Input input(Side side, ImmutableBitSet read) {
-    ImmutableBitSet own = read.intersect(side.fields);
-    return new BatchJoin.Input(side.rows.build(own), side.rows.width(), own.toArray());
+  private static BatchJoin.Input input(Side side, ImmutableBitSet read, ImmutableBitSet kept) {
+    return new BatchJoin.Input(
+        side.rows.build(read.intersect(side.fields)),
+        side.rows.width(),
+        kept.intersect(side.fields).toArray());
+  }
+
+  @Nullable EqualityKey key(RexNode condition, Side probe, Side build) {
+    return EqualityKey.of(
+        condition, left -> readsOnly(left, probe), right -> readsOnly(right, build));
   }
 
   private boolean readsOnly(RexNode node, Side side) {

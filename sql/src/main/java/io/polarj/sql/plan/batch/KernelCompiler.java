@@ -8,7 +8,6 @@ import io.polarj.sql.batch.kernel.Arithmetic;
 import io.polarj.sql.batch.kernel.Branches;
 import io.polarj.sql.batch.kernel.Compare;
 import io.polarj.sql.batch.kernel.Conjunction;
-import io.polarj.sql.batch.kernel.Constant;
 import io.polarj.sql.batch.kernel.FieldKernels;
 import io.polarj.sql.batch.kernel.Kernel;
 import io.polarj.sql.batch.kernel.RowKernel;
@@ -19,14 +18,14 @@ import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.StatementConstant;
-import io.polarj.sql.expr.function.Volatility;
+import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -34,6 +33,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
@@ -46,25 +46,39 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class KernelCompiler {
-  /** Variables have one value, since the operators end before their consumer sees a row. */
-  private final RexCompiler rows = new RexCompiler(null).forConditions();
 
   private final Compilation compilation;
-  private final IdentityHashMap<RexCall, Expr> constants = new IdentityHashMap<>();
+
+  /** Variables have one value, because a statement that assigns them stays on rows. */
+  private final RexCompiler rows = new RexCompiler(this::subQuery).forConditions();
 
   KernelCompiler(Compilation compilation) {
     this.compilation = compilation;
   }
 
-  /** The reads of variables, which only the session's thread can evaluate. */
-  List<Expr> constants() {
-    return List.copyOf(constants.values());
+  /** Once the session's thread has computed the value of a subquery, workers can share it. */
+  private Expr subQuery(RexSubQuery query, List<Expr> operands) {
+    Expr value = compilation.subQueries().compile(query, operands);
+    return hasOneValue(query) ? StatementConstant.shared(query, value) : value;
+  }
+
+  private static boolean hasOneValue(RexSubQuery query) {
+    return query.getOperands().isEmpty() && References.freeVariables(query.rel).isEmpty();
+  }
+
+  /** Such a subquery keeps state, so it must be compiled and evaluated only once. */
+  private static boolean runsSubQueryPerRow(RexNode node) {
+    return !Subtree.subQueries(List.of(node))
+        .allMatch(query -> query.isA(SqlKind.SCALAR_QUERY) && hasOneValue(query));
   }
 
   /** A kernel whose values are those of a field with the expression's type. */
   Kernel field(RexNode node) {
     if (node instanceof RexInputRef reference) {
       return FieldKernels.stored(reference.getIndex());
+    }
+    if (runsSubQueryPerRow(node)) {
+      return withSubQueries((RexCall) node);
     }
     ColumnType type = type(node);
     Kernel byRows = byRows(node, rows.compile(node));
@@ -76,6 +90,18 @@ final class KernelCompiler {
     }
     return (type.kind() == TypeKind.DECIMAL ? Arithmetic.padded(own, type.scale()) : own)
         .orElse(byRows);
+  }
+
+  private Kernel withSubQueries(RexCall call) {
+    if (!call.isA(Set.of(SqlKind.AND, SqlKind.OR, SqlKind.NOT))) {
+      return byRows(call, rows.compile(call));
+    }
+    List<Kernel> operands = call.getOperands().stream().map(this::field).toList();
+    return switch (call.getKind()) {
+      case AND -> Branches.and(operands);
+      case OR -> Branches.or(operands);
+      default -> Branches.not(operands.getFirst());
+    };
   }
 
   /** Conditions that cannot warn go before costlier ones, as long as they pass none that can. */
@@ -243,28 +269,17 @@ final class KernelCompiler {
   }
 
   private Kernel byRows(RexNode node, Expr expression) {
-    addConstants(node);
-    int[] fields = compilation.references(node).fields().toArray();
-    if (fields.length == 0) {
-      return new Constant(expression);
-    }
+    References references = compilation.references(node);
+    int[] fields = references.fields().toArray();
     return new RowKernel(
         expression,
         fields,
         IntStream.of(fields)
-            .mapToObj(field -> TimePeriods.determinant(node, field, rows))
+            .mapToObj(field ->
+                references.hasSubQuery()
+                    ? FieldKernels.stored(field)
+                    : TimePeriods.determinant(node, field, rows))
             .toList());
-  }
-
-  private void addConstants(RexNode node) {
-    if (!(node instanceof RexCall call)) {
-      return;
-    }
-    if (Volatility.ofCall(call) == Volatility.STABLE_IN_CONDITIONS && Volatility.isConstant(call)) {
-      constants.computeIfAbsent(call, _ -> rows.comparand(call, Converter.IDENTITY));
-    } else {
-      call.getOperands().forEach(this::addConstants);
-    }
   }
 
   private static ColumnType type(RexNode node) {

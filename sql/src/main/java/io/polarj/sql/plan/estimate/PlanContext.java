@@ -19,12 +19,15 @@ import io.polarj.sql.operator.PastTables;
 import io.polarj.sql.operator.VirtualRows;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -39,7 +42,7 @@ public final class PlanContext {
   private static final double LARGE_TABLE_ROWS = 10_000;
 
   /** A batch plan repeats the planning of its parts, which nesting would multiply. */
-  private static final int MAX_BATCH_PLANS = 64;
+  private static final int MAX_BATCH_PLANS = 128;
 
   private record ColumnOf(long table, int column) {}
 
@@ -65,6 +68,7 @@ public final class PlanContext {
   private int slots;
   private int batchPlans;
   private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
+  private final Set<RelNode> joinedSubQueries = new HashSet<>(0);
   private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
   private final Map<Narrowing, RelNode> narrowedSubQueries = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
@@ -241,22 +245,40 @@ public final class PlanContext {
 
   /** Records the latest plans of a subquery. One may be null; see {@link SubQueryPlan}. */
   public void explain(RexSubQuery subQuery, Planned perRow, Planned materialized) {
+    joinedSubQueries.remove(subQuery.rel);
     subQueryPlans.put(
         subQuery.rel,
         new SubQueryPlan(
             perRow == null ? null : perRow.node(),
             materialized == null ? null : materialized.node(),
-            perRow == null ? Double.POSITIVE_INFINITY : queryCost.of(perRow),
-            materialized == null ? Double.POSITIVE_INFINITY : queryCost.of(materialized)));
+            perRow == null ? Double.POSITIVE_INFINITY : queryCost.work(perRow),
+            materialized == null ? Double.POSITIVE_INFINITY : queryCost.work(materialized)));
   }
 
-  /** Forgets the plans of a subquery that has become a join. */
+  /** Omits a subquery that has become a join from the {@link #subQueryPlans()}. */
   public void joined(RexSubQuery subQuery) {
-    subQueryPlans.remove(subQuery.rel);
+    joinedSubQueries.add(subQuery.rel);
   }
 
   public List<SubQueryPlan> subQueryPlans() {
-    return List.copyOf(subQueryPlans.values());
+    List<SubQueryPlan> plans = new ArrayList<>(subQueryPlans.size());
+    subQueryPlans.forEach((rel, plan) -> {
+      if (!joinedSubQueries.contains(rel)) {
+        plans.add(plan);
+      }
+    });
+    return plans;
+  }
+
+  /** The latest plans of those of the subqueries that have one. */
+  public List<SubQueryPlan> subQueryPlans(Supplier<Stream<RexSubQuery>> subQueries) {
+    return subQueryPlans.isEmpty()
+        ? List.of()
+        : subQueries
+            .get()
+            .map(query -> subQueryPlans.get(query.rel))
+            .filter(Objects::nonNull)
+            .toList();
   }
 
   /** Whether the statement can change the table while a subquery is still probing it. */

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.estimate;
 
+import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import java.util.Collection;
 import java.util.IdentityHashMap;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class QueryCost {
   private final IdentityHashMap<PlanNode, Double> savings = new IdentityHashMap<>(0);
+  private final IdentityHashMap<PlanNode, Double> savingsOfBatches = new IdentityHashMap<>(0);
 
   /** Notes that the operator's consumer stops early, so that it costs only {@code cost}. */
   public Planned stopsEarly(Planned planned, double cost) {
@@ -22,9 +24,15 @@ public final class QueryCost {
     return planned;
   }
 
+  /** Notes that the operator runs on batches, and would have this {@link #work} on rows. */
+  public Planned replacesRows(Planned planned, double workOnRows) {
+    savingsOfBatches.put(planned.node(), Math.max(0, workOnRows - planned.cost()));
+    return planned;
+  }
+
   /** The outer rows of a correlated subquery are unknown, so the largest row count stands in. */
-  public double of(Planned root, Collection<SubQueryPlan> subQueries) {
-    double own = of(root);
+  public double work(Planned root, Collection<SubQueryPlan> subQueries) {
+    double own = work(root);
     double total = own;
     double outerRows =
         subQueries.isEmpty() ? 1 : Math.max(1, Math.min(own, largestRowCount(root.node())));
@@ -34,19 +42,28 @@ public final class QueryCost {
     return total;
   }
 
+  /** Like {@link #of}, but batches count as the rows that they replace. */
+  public double work(Planned planned) {
+    return of(planned) + saved(planned.node(), savingsOfBatches);
+  }
+
   /** The cost of one run, without subqueries. */
   public double of(Planned planned) {
-    return savings.isEmpty() ? planned.cost() : Math.max(1, planned.cost() - saved(planned.node()));
+    return savings.isEmpty()
+        ? planned.cost()
+        : Math.max(1, planned.cost() - saved(planned.node(), savings));
   }
 
   /** An operator's saving includes those of its inputs. */
-  private double saved(PlanNode node) {
-    Double own = savings.get(node);
-    return own != null ? own : node.inputs().stream().mapToDouble(this::saved).sum();
+  private static double saved(PlanNode node, IdentityHashMap<PlanNode, Double> amounts) {
+    Double own = amounts.isEmpty() ? (Double) 0.0 : amounts.get(node);
+    return own != null
+        ? own
+        : node.inputs().stream().mapToDouble(input -> saved(input, amounts)).sum();
   }
 
-  private static double largestRowCount(PlanNode node) {
-    return node.inputs().stream()
+  private static double largestRowCount(Operator node) {
+    return node.shownInputs().stream()
         .mapToDouble(QueryCost::largestRowCount)
         .reduce(node.estimatedRows(), Math::max);
   }

@@ -96,7 +96,7 @@ public final class ScanLocking {
     return locksReads ? new ReadMode(lock, LockWait.WAIT) : ReadMode.SNAPSHOT;
   }
 
-  boolean isQuery() {
+  public boolean isQuery() {
     return query;
   }
 

@@ -62,6 +62,7 @@ public final class LogicalRewrites {
           new BelowAggregate(),
           new BelowSort(),
           new FilterBelowMaterialized(),
+          new FilterBelowSharedRows(),
           new BelowSetOperation(),
           new IntoJoin(),
           new OutOfJoin(),
