@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.analysis;
 
+import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -13,9 +14,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * The classes of integer columns that the conditions of an inner join make equal. With {@code a = b
- * AND b = c}, the tables of {@code a} and {@code c} can be joined first. Other types are left out,
- * because their comparisons convert values and need not be transitive.
+ * The classes of columns that the conditions of an inner join make equal: integers, or strings of
+ * one kind and collation. With {@code a = b AND b = c}, the tables of {@code a} and {@code c} can
+ * be joined first. Other comparisons convert values, and need not be transitive.
  */
 public final class EqualColumns {
   private final List<Set<RexInputRef>> classes = new ArrayList<>();
@@ -23,12 +24,24 @@ public final class EqualColumns {
 
   public EqualColumns(List<RexNode> conditions) {
     for (RexNode condition : conditions) {
-      if (condition.isA(SqlKind.EQUALS)
-          && ((RexCall) condition).getOperands().stream().allMatch(EqualColumns::isIntegerColumn)) {
+      if (condition.isA(SqlKind.EQUALS) && isTransitive(((RexCall) condition).getOperands())) {
         template = (RexCall) condition;
         merge(template.getOperands().stream().map(RexInputRef.class::cast).toList());
       }
     }
+  }
+
+  private static boolean isTransitive(List<RexNode> sides) {
+    if (!sides.stream().allMatch(RexInputRef.class::isInstance)) {
+      return false;
+    }
+    ColumnType left = MySqlTypes.columnType(sides.getFirst().getType());
+    ColumnType right = MySqlTypes.columnType(sides.getLast().getType());
+    return switch (left.kind()) {
+      case CHAR, VARCHAR, VARBINARY ->
+          left.kind() == right.kind() && left.collation() == right.collation();
+      default -> sides.stream().allMatch(EqualColumns::isIntegerColumn);
+    };
   }
 
   public static boolean isIntegerColumn(RexNode node) {

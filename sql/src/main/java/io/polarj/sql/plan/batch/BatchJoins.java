@@ -12,6 +12,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexNode;
@@ -23,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Orders a tree of joins for batches. It adds one input at a time, and builds the hash table on
  * whichever side is smaller. Of the orders with the same number of inputs, it keeps the cheapest
- * few. Single-use.
+ * few of those with the fewest cross products. Single-use.
  */
 @NullMarked
 final class BatchJoins {
   private static final int KEPT_ORDERS = 48;
   private static final int MAX_INPUTS = 16;
 
-  private record Partial(ImmutableBitSet joined, Candidate rows) {
+  private record Partial(ImmutableBitSet joined, int crossProducts, Candidate rows) {
     /** Rows that have been produced will also have to be joined. */
     double rank() {
       return rows.cost() + rows.rows() * Candidate.STEP_COST;
@@ -65,7 +67,7 @@ final class BatchJoins {
     for (int i = 0; i < inputs.size(); i++) {
       alone.add(alone(i));
       if (graph.mayFollow(ImmutableBitSet.of(), i)) {
-        partials.add(new Partial(ImmutableBitSet.of(i), alone.get(i)));
+        partials.add(new Partial(ImmutableBitSet.of(i), 0, alone.get(i)));
       }
     }
     for (int count = 1; count < inputs.size(); count++) {
@@ -102,15 +104,32 @@ final class BatchJoins {
     for (Partial partial : partials) {
       for (int input = 0; input < alone.size(); input++) {
         if (graph.mayFollow(partial.joined, input)) {
-          Partial next = new Partial(partial.joined.set(input), join(partial, input));
-          best.merge(next.joined, next, (old, found) -> found.rank() < old.rank() ? found : old);
+          Partial next =
+              new Partial(
+                  partial.joined.set(input),
+                  partial.crossProducts + (isCrossProduct(partial, input) ? 1 : 0),
+                  join(partial, input));
+          best.merge(next.joined, next, BinaryOperator.minBy(bestFirst(Partial::rank)));
         }
       }
     }
     return best.values().stream()
-        .sorted(Comparator.comparingDouble(partial -> partial.rank() + remainingCost(partial)))
+        .sorted(bestFirst(partial -> partial.rank() + remainingCost(partial)))
         .limit(KEPT_ORDERS)
         .toList();
+  }
+
+  private static Comparator<Partial> bestFirst(ToDoubleFunction<Partial> rank) {
+    return Comparator.comparingInt(Partial::crossProducts).thenComparingDouble(rank);
+  }
+
+  private boolean isCrossProduct(Partial partial, int position) {
+    JoinInput input = graph.inputs().get(position);
+    HashJoins.Side left = new HashJoins.Side(partial.rows, graph.fields(partial.joined));
+    HashJoins.Side right = new HashJoins.Side(alone.get(position), input.fields());
+    return !input.hasAtMostOneRow()
+        && (input.optional() ? input.on() : plain(graph.newConditions(partial.joined, position)))
+            .stream().allMatch(condition -> joins.key(condition, left, right) == null);
   }
 
   private double remainingCost(Partial partial) {

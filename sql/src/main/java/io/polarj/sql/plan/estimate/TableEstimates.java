@@ -114,19 +114,30 @@ public final class TableEstimates {
     RowSample sample = sample();
     BitSet matchingAll = new BitSet();
     matchingAll.set(0, sample.size());
-    double tested = 1;
+    // Conditions on the same columns often imply each other, so only the strictest one counts.
+    Map<ImmutableBitSet, Double> strictest = new HashMap<>();
     double untested = 1;
     for (RexNode condition : conditions) {
       OptionalDouble ofEquality = equality(condition, offset, compilation);
       Optional<BitSet> matching = sample.matches(condition, offset, compilation);
       if (matching.isPresent()) {
         matchingAll.and(matching.get());
-        tested *= fraction(matching.get().cardinality(), ofEquality.orElse(1));
+        strictest.merge(
+            compilation.references(condition).fields(),
+            fraction(matching.get().cardinality(), ofEquality),
+            Math::min);
       } else {
         untested *= ofEquality.orElse(Conditions.selectivity(condition));
       }
     }
-    return sample.size() == 0 ? untested : untested * fraction(matchingAll.cardinality(), tested);
+    double tested = strictest.values().stream().reduce(1.0, (a, b) -> a * b);
+    boolean averages =
+        conditions.stream().anyMatch(each -> equality(each, offset, compilation).isPresent());
+    int matches = matchingAll.cardinality();
+    return sample.size() == 0
+        ? untested
+        : untested
+            * (averages ? fraction(matches, OptionalDouble.of(tested)) : fraction(matches, tested));
   }
 
   private RowSample sample() {
@@ -139,6 +150,14 @@ public final class TableEstimates {
   /** One row of the stored sample, if there is one. */
   public Optional<Row> sampleRow() {
     return analyzed() ? sample().middleRow() : Optional.empty();
+  }
+
+  /** If the sample can easily miss a value of average frequency, few matches keep that average. */
+  private double fraction(int matches, OptionalDouble average) {
+    double share = average.orElse(1);
+    return matches < SIGNIFICANT_MATCHES && share * sample().size() < SIGNIFICANT_MATCHES
+        ? share
+        : fraction(matches, share);
   }
 
   /** With few matches, the sample only limits the estimate that was made without it. */

@@ -9,10 +9,12 @@ import io.polarj.sql.plan.analysis.Subtree;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -35,6 +37,16 @@ public record JoinInput(RelNode rel, int offset, List<RexNode> on) {
 
   public boolean optional() {
     return on != null;
+  }
+
+  /** Whether the input's operators guarantee that, as an aggregation without keys does. */
+  public boolean hasAtMostOneRow() {
+    RelNode source = rel;
+    while (source instanceof Project || source instanceof Filter) {
+      source = source.getInput(0);
+    }
+    return (source instanceof Aggregate aggregate && aggregate.getGroupCount() == 0)
+        || (source instanceof Values values && values.getTuples().size() <= 1);
   }
 
   /** An outer join is an anti-join if one of the conditions on its result rejects every match. */

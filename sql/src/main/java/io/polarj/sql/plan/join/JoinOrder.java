@@ -13,7 +13,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Searches the left-deep orders of a join: all of them, by dynamic programming, for up to {@link
- * #EXHAUSTIVE} significant inputs, and otherwise by adding the cheapest next input.
+ * #EXHAUSTIVE} significant inputs, and otherwise by adding the cheapest next input. An order with
+ * fewer cross products always wins, because an estimate of one row can be wrong by any factor.
  */
 final class JoinOrder {
   private static final int EXHAUSTIVE = 8;
@@ -24,12 +25,25 @@ final class JoinOrder {
   private static final int FEW_CANDIDATES = 8;
   private static final double OUTPUT_ROW_COST = 0.1;
 
-  /** The first inputs of an order. Its operators are made only if it is chosen. */
-  record Partial(ImmutableBitSet joined, double rows, double cost, Supplier<Planned> builder) {
+  /**
+   * The first inputs of an order. Its operators are made only if it is chosen. {@code singleRow}:
+   * whether they have at most one row, whatever the tables hold.
+   */
+  record Partial(
+      ImmutableBitSet joined,
+      boolean singleRow,
+      int crossProducts,
+      double rows,
+      double cost,
+      Supplier<Planned> builder) {
+    static final Comparator<Partial> BEST_FIRST =
+        Comparator.comparingInt(Partial::crossProducts).thenComparingDouble(Partial::cost);
+
     /** {@code share}: the fraction of the input's rows that will be read. */
-    static Partial start(int input, Planned planned, double share) {
+    static Partial start(int input, boolean singleRow, Planned planned, double share) {
       double rows = Math.max(Math.min(1, planned.rows()), planned.rows() * share);
-      return new Partial(ImmutableBitSet.of(input), rows, planned.cost() * share, () -> planned);
+      return new Partial(
+          ImmutableBitSet.of(input), singleRow, 0, rows, planned.cost() * share, () -> planned);
     }
 
     /** {@code lookup} is null for a hash join. {@code share} is as in {@link #start}. */
@@ -37,6 +51,8 @@ final class JoinOrder {
       double newRows = step.rows(rows) * share;
       return new Partial(
           joined.set(input),
+          singleRow && step.matchesAtMostOnce(),
+          crossProducts + (singleRow || step.hasKey() ? 0 : 1),
           newRows,
           cost + step.cost(lookup, rows) * share + newRows * OUTPUT_ROW_COST,
           () -> step.build(lookup, build()));
@@ -92,7 +108,7 @@ final class JoinOrder {
             best.merge(
                 partial.joined().intersect(significant),
                 partial,
-                (old, found) -> found.cost() < old.cost() ? found : old);
+                (old, found) -> Partial.BEST_FIRST.compare(found, old) < 0 ? found : old);
     starts.forEach(offer);
     while (!best.firstKey().equals(significant)) {
       extensions(best.pollFirstEntry().getValue(), significant).forEach(offer);
@@ -118,7 +134,7 @@ final class JoinOrder {
     while (!partial.joined().contains(significant)) {
       partial =
           extensions(partial, greedyCandidates(partial.joined()))
-              .min(Comparator.comparingDouble(Partial::cost))
+              .min(Partial.BEST_FIRST)
               .orElseThrow();
     }
     return partial;

@@ -75,13 +75,13 @@ public final class JoinPlanner {
     }
     JoinOrder search = new JoinOrder(this);
     JoinOrder.Partial complete =
-        search.cheapest(
-            firstInputs().mapToObj(i -> JoinOrder.Partial.start(i, alone(i), 1)).toList());
+        search.cheapest(firstInputs().mapToObj(i -> start(i, alone(i), 1)).toList());
     double rowsRead = request.rowsRead() / Conditions.selectivity(graph.afterJoin());
     double share = Math.min(1, EARLY_STOP_MARGIN * rowsRead / complete.rows());
     double cost = complete.cost() + sortCost(complete.rows(), rowsRead);
     JoinOrder.Partial early = search.cheapest(streamingStarts(constant, share));
-    boolean streams = early != null && early.cost() < cost;
+    boolean streams =
+        early != null && early.cost() < cost && early.crossProducts() <= complete.crossProducts();
     Planned planned =
         new Planned(
             (streams ? early : complete).build().node(),
@@ -90,6 +90,16 @@ public final class JoinPlanner {
             streams && !request.order().isEmpty());
     Planned filtered = planner.filtered(planned, graph.afterJoin());
     return streams ? planner.context().queryCost().stopsEarly(filtered, early.cost()) : filtered;
+  }
+
+  private JoinOrder.Partial start(int input, Planned planned, double share) {
+    return JoinOrder.Partial.start(input, hasAtMostOneRow(input), planned, share);
+  }
+
+  /** Whether that holds by construction, and not only by an estimate. */
+  boolean hasAtMostOneRow(int input) {
+    return graph.inputs().get(input).hasAtMostOneRow()
+        || (alone(input).node() instanceof ScanNode scan && scan.access().point());
   }
 
   private double sortCost(double rows, double rowsRead) {
@@ -112,7 +122,7 @@ public final class JoinPlanner {
         Planned first = order.isEmpty() ? alone(i) : plan(i, order, alone(i).rows() * share);
         if (order.isEmpty() || first.ordered()) {
           boolean streams = Subtree.joinsTables(graph.inputs().get(i).rel());
-          starts.add(JoinOrder.Partial.start(i, first, streams ? share : 1));
+          starts.add(start(i, first, streams ? share : 1));
         }
       }
     }
@@ -127,7 +137,7 @@ public final class JoinPlanner {
     JoinOrder.Partial partial =
         firstInputs()
             .filter(i -> alone(i).node() instanceof ScanNode scan && scan.access().point())
-            .mapToObj(i -> JoinOrder.Partial.start(i, alone(i), 1))
+            .mapToObj(i -> start(i, alone(i), 1))
             .findFirst()
             .orElse(null);
     for (int i = 0; partial != null && i < alone.length; i++) {

@@ -54,8 +54,16 @@ final class JoinStep {
    *
    * @param single whether there is at most one match
    * @param locksLess whether a hash join would also lock rows that join with nothing
+   * @param keyed whether the left row narrows the search. Otherwise each lookup reads the same
+   *     rows.
    */
-  record Lookup(double cost, double rows, boolean single, boolean locksLess, Operator operator) {}
+  record Lookup(
+      double cost,
+      double rows,
+      boolean single,
+      boolean locksLess,
+      boolean keyed,
+      Operator operator) {}
 
   private final JoinPlanner joins;
   private final LevelPlanner planner;
@@ -108,6 +116,15 @@ final class JoinStep {
     return hashing;
   }
 
+  boolean matchesAtMostOnce() {
+    return (lookup != null && lookup.single()) || joins.hasAtMostOneRow(position);
+  }
+
+  /** False for a cross product, which pairs each left row with many unrelated rows. */
+  boolean hasKey() {
+    return (lookup != null && lookup.keyed()) || hashing().hasKey() || matchesAtMostOnce();
+  }
+
   private boolean joinsSingleRows(double leftRows) {
     return leftRows <= 1 && lookup != null && lookup.single();
   }
@@ -139,6 +156,7 @@ final class JoinStep {
         path.rows(),
         path.point(),
         paths.locks() && cost < own().cost(),
+        path.point() || !path.rest().containsAll(shared) || path.cost() < own().cost(),
         (left, rows) ->
             new IndexJoinNode(
                 left,
@@ -158,6 +176,7 @@ final class JoinStep {
         Math.max(1, access.rows()),
         false,
         false,
+        true,
         (left, rows) -> new VirtualJoinNode(left, access.node(joins.width()), kind, rows));
   }
 
@@ -186,6 +205,7 @@ final class JoinStep {
         nested.rows(),
         false,
         false,
+        true,
         (left, rows) ->
             new DependentJoinNode(
                 left, nested.node(), correlation.variable(), input.offset(), kind, rows));
@@ -222,7 +242,8 @@ final class JoinStep {
             && (lookup.locksLess()
                 || joinsSingleRows(leftRows)
                 || hinted == TableHints.JoinMethod.NESTED_LOOP
-                || cost(lookup, leftRows) < cost(null, leftRows))
+                || (cost(lookup, leftRows) < cost(null, leftRows)
+                    && (lookup.keyed() || !hashing().hasKey())))
         ? lookup
         : null;
   }
