@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the sequential round trips between hosts that operations need. A count is the increase of
  * the mean latency when the round trip doubles, divided by that increase of the round trip. Time on
- * a processor or a disk is the same in both measurements, so the counts hold on a slow machine too.
+ * a processor or a disk is the same in both measurements, unless other programs load the machine.
  */
 @NullMarked
 final class RoundTrips {
