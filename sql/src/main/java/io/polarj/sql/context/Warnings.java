@@ -11,18 +11,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A session's diagnostics area: the conditions that SHOW WARNINGS lists, up to max_error_count. */
+@NullMarked
 public final class Warnings {
   /** One condition. The level is Note, Warning or Error. */
   public record Entry(
       String level, int code, String message, String sqlState, Map<ConditionItem, String> items) {
     public static Entry of(SqlException error) {
-      return new Entry("Error", error.code(), error.getMessage(), error.sqlState(), error.items());
+      return new Entry(
+          "Error",
+          error.code(),
+          String.valueOf(error.getMessage()),
+          error.sqlState(),
+          error.items());
     }
 
     public static Entry warning(SqlException error) {
-      return new Entry("Warning", error.code(), error.getMessage(), error.sqlState(), Map.of());
+      return new Entry(
+          "Warning", error.code(), String.valueOf(error.getMessage()), error.sqlState(), Map.of());
     }
 
     public long heapBytes() {
@@ -49,7 +58,7 @@ public final class Warnings {
   private int previousCount;
   private int previousErrors;
   private boolean listed;
-  private Consumer<Entry> diverted;
+  private @Nullable Consumer<Entry> diverted;
 
   public Warnings(EvalSettings settings, Allocation memory, LongUnaryOperator withCopies) {
     this.memory = memory;
@@ -96,7 +105,11 @@ public final class Warnings {
     if (settings.variable(Variables.SQL_NOTES)) {
       add(
           new Entry(
-              "Note", condition.code(), condition.getMessage(), condition.sqlState(), Map.of()));
+              "Note",
+              condition.code(),
+              String.valueOf(condition.getMessage()),
+              condition.sqlState(),
+              Map.of()));
     }
   }
 
@@ -152,7 +165,7 @@ public final class Warnings {
   }
 
   /** Passes all further conditions to {@code target} instead of adding them. Null ends that. */
-  public void divertTo(Consumer<Entry> target) {
+  public void divertTo(@Nullable Consumer<Entry> target) {
     diverted = target;
   }
 

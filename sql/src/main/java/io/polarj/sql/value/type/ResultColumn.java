@@ -1,6 +1,7 @@
 package io.polarj.sql.value.type;
 
 import io.polarj.engine.schema.ColumnType;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The metadata of a result column. Absent names are empty. The low 16 bits of {@code flags} are the
@@ -9,6 +10,7 @@ import io.polarj.engine.schema.ColumnType;
  * @param type the type of the values
  * @param reported the type that clients are told, and in which they receive the values
  */
+@NullMarked
 public record ResultColumn(
     String schema,
     String table,
