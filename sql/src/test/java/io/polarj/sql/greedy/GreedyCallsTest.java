@@ -1,5 +1,6 @@
 package io.polarj.sql.greedy;
 
+import static io.polarj.sql.greedy.MeteredSession.MAX_DELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
@@ -45,7 +46,6 @@ final class GreedyCallsTest {
   private static final int MAX_SIZE =
       Integer.getInteger("polarj.size", CAMPAIGN ? 1 << 20 : 256 << 10);
   private static final int GROWTH = 4;
-  private static final Duration MAX_DELAY = Duration.ofMillis(500);
 
   /** The guard of the heap can stop a statement only at a check. */
   private static final long MAX_UNCHECKED_BYTES = 1L << 30;

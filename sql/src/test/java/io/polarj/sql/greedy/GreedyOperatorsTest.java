@@ -1,5 +1,6 @@
 package io.polarj.sql.greedy;
 
+import static io.polarj.sql.greedy.MeteredSession.MAX_DELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.ClassPath;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class GreedyOperatorsTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final Duration LIMIT = Duration.ofMillis(CAMPAIGN ? 1500 : 40);
-  private static final Duration MAX_DELAY = Duration.ofMillis(500);
 
   /** Each reads the table {@code #}. The values of {@code s} differ only at their end. */
   private static final List<String> QUERIES =

@@ -36,6 +36,14 @@ import org.jspecify.annotations.Nullable;
 final class MeteredSession implements AutoCloseable {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
+  /**
+   * The longest delay that a test accepts. A campaign checks the documented limit. The slice in CI
+   * must pass on any machine, so it fails only for steps that are far longer, such as quadratic
+   * ones.
+   */
+  static final Duration MAX_DELAY =
+      Duration.ofMillis(Boolean.getBoolean("polarj.campaign") ? 500 : 5_000);
+
   /** The clock also advances by this share of the real time, so that a wait ends. */
   private static final int REAL_TIME_DIVISOR = 16;
 

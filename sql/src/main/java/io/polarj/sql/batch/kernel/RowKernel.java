@@ -87,6 +87,7 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
       }
       for (int field = 0; field < fields.length; field++) {
         values[fields[field]] = columns.get(field).get(row);
+        worker.execution().checkInterruptedIfLong(values[fields[field]]);
       }
       DeferredConditions conditions = worker.conditions();
       int mark = conditions.mark();
