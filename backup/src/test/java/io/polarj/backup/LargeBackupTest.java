@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * key of a real backup exists, but takes little time.
  */
 @Tag("heavy")
+@Tag("nightly")
 class LargeBackupTest {
   private static final int GIB =
       Integer.getInteger("polarj.backup.gib", Boolean.getBoolean("polarj.campaign") ? 1024 : 64);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code polarj ctl} against a cluster: volume deletion, clones and refused disks. */
 @Tag("heavy")
+@Tag("nightly")
 final class CtlToolsTest {
   private static final String TEXT = "what the clone keeps\n";
   @TempDir Path data;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs {@link SnapshotOracle} on a cluster. Campaigns kill the primary instead of switching. */
 @NullMarked
 @Tag("heavy")
+@Tag("nightly")
 class FlashbackClusterTest {
   private static final boolean CAMPAIGN = Boolean.getBoolean("polarj.campaign");
   private static final int FAILOVERS = Integer.getInteger("polarj.rounds", CAMPAIGN ? 10 : 1);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the output and exit codes of {@code polarj pfs} against a running cluster. */
 @Tag("heavy")
+@Tag("nightly")
 final class PfsToolsTest {
   @TempDir Path data;
   @TempDir Path local;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code polarj up} in a session of its own, as in a terminal. */
 @Tag("heavy")
+@Tag("nightly")
 final class TerminalTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final int SESSION_FIELD = 3;

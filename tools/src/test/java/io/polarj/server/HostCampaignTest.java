@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,8 +25,6 @@ final class HostCampaignTest {
    * result.
    */
   private static final String[] SLICE = {
-    "--rounds=5",
-    "--faults=growth,drop-outgoing,freeze-host,restart,replace",
     "--no-processes",
     "--think=400",
     "--set=raft.election=3s",
@@ -37,18 +36,36 @@ final class HostCampaignTest {
   };
 
   @Test
-  @Timeout(value = 6, unit = TimeUnit.HOURS) // Each wait of the campaign has its own deadline.
-  void threeHostsServeDuringFaultsAndTheirBackupRestores(
+  void threeHostsServeDuringAPartitionAndTheirBackupRestores(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
-    String[] line = {
-      "bench", "hosts", "--in=" + directory, "--seed=" + Long.getLong("polarj.seed", 4)
-    };
-    Tool campaign =
-        Boolean.getBoolean("polarj.campaign")
-            ? Tool.run(line, "--rounds=200")
-            : Tool.run(line, SLICE);
+    check(Tool.run(line(directory, "--rounds=1", "--faults=drop-outgoing"), SLICE), 1);
+  }
+
+  @Test
+  @Tag("nightly")
+  @Timeout(value = 6, unit = TimeUnit.HOURS) // Each wait of the campaign has its own deadline.
+  void theyAlsoSurviveFreezesAndMaintenance(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    if (Boolean.getBoolean("polarj.campaign")) {
+      check(Tool.run(line(directory, "--rounds=200")), 200);
+    } else {
+      check(
+          Tool.run(
+              line(directory, "--rounds=4", "--faults=growth,freeze-host,restart,replace"), SLICE),
+          4);
+    }
+  }
+
+  private static String[] line(Path directory, String... options) {
+    String seed = "--seed=" + Long.getLong("polarj.seed", 4);
+    return Stream.concat(Stream.of("bench", "hosts", "--in=" + directory, seed), Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  private static void check(Tool campaign, int rounds) {
     System.out.print(campaign.out());
     assertThat(campaign.code()).as(campaign.err()).isZero();
-    assertThat(campaign.out()).contains("round 5 ", "equals its source", "no anomalies");
+    assertThat(campaign.out())
+        .contains("round " + rounds + " ", "equals its source", "no anomalies");
   }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("heavy")
+@Tag("nightly")
 class CollationOrderTest {
   private static void equal(Collation collation, String a, String b) {
     assertThat(CollationOrder.equal(collation, a, b)).as("%s: %s = %s", collation, a, b).isTrue();

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exhaustive, so there are no seeds. All searches together take seconds and less than 1 GB. */
 @Tag("heavy")
+@Tag("nightly")
 class ModelCheckTest {
   @Test
   void publishedRulesLetAGhostOverwriteANewerEntryInSeventeenSteps() {
