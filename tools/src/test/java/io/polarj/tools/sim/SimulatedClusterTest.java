@@ -110,6 +110,7 @@ class SimulatedClusterTest {
   @CsvSource({
     "NO_DURABILITY_WAIT, DROP_OUTGOING, 3",
     "NO_LEASE_WAIT, ISOLATE_NODE, 10",
+    "NO_LEASE_CHECK, DROP_INCOMING, 8",
     "NO_FLUSH_BOUND, ISOLATE_NODE, 3",
     "EARLY_PURGE, DROP_LINK, 3"
   })

@@ -15,6 +15,9 @@ public enum Mutant {
   NO_DURABILITY_WAIT,
   /** A promoted node serves while its predecessor may still have a lease (H1). */
   NO_LEASE_WAIT,
+  /** The primary answers without its lease, also the reads of the proxy on its host (R7, R8). */
+  NO_LEASE_CHECK,
+
   /** The primary flushes pages that are ahead of its replicas (R3). */
   NO_FLUSH_BOUND,
   /** Purge ignores the snapshots on replicas (R5). */
@@ -33,6 +36,10 @@ public enum Mutant {
           List.of(
               Redirect.omit("io/polarj/replication/ReplicationSettings", "takeoverNanos")
                   .in("io/polarj/replication/failover/NodeAgent"));
+      case NO_LEASE_CHECK ->
+          List.of(
+              Redirect.omit("io/polarj/replication/failover/PrimaryLease", "await")
+                  .in("io/polarj/server/node/WriterTerm"));
       case NO_FLUSH_BOUND ->
           List.of(
               Redirect.of("io/polarj/engine/instance/EngineBounds", "flushBound", Mutant.class)
