@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs a new three-member MariaDB Galera cluster on loopback. Clients write to PORT, the other members
-# have the next two ports, and replication uses six more. See docs/operators/BENCHMARKING.md.
+# have the next two ports, and replication uses six more. Under `polarj bench round-trips --exec`, each
+# member runs on one of its hosts instead. See docs/operators/BENCHMARKING.md.
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/peer-functions"
 
@@ -12,7 +13,7 @@ start() {
     fail "MariaDB or $provider is missing. On Debian: apt-get install mariadb-server-core galera-4"
   local common=(--no-defaults --user="$(id -un)")
   local options=(
-    --bind-address=127.0.0.1 --skip-name-resolve --max-connections=500
+    --skip-name-resolve --max-connections=500
     --character-set-server=utf8mb4 --skip-log-bin --query-cache-size=0
     --innodb-flush-log-at-trx-commit=1 --innodb-doublewrite=1 --innodb-flush-method=O_DIRECT
     --innodb-buffer-pool-size=512M --innodb-log-file-size=512M
@@ -28,15 +29,21 @@ start() {
   mariadb-install-db "${common[@]}" --datadir="$directory/1/data" --skip-test-db \
     --auth-root-authentication-method=normal &>"$directory/1/log" ||
     fail "Cannot create the data directory. See $directory/1/log"
-  local member seed= group transfer
+  local member seed= group transfer hosts host enter=()
+  read -ra hosts <<<"${POLARJ_HOSTS:-127.0.0.1 127.0.0.1 127.0.0.1}"
+  address=${hosts[0]#*=}
   for member in 1 2 3; do
-    group=127.0.0.1:$((port + member + 2)) transfer=127.0.0.1:$((port + member + 5))
-    launch $member mariadbd "${common[@]}" "${options[@]}" --port=$((port + member - 1)) \
+    host=${hosts[member - 1]}
+    [ -z "${POLARJ_HOSTS:-}" ] || enter=(ip netns exec "${host%=*}")
+    group=${host#*=}:$((port + member + 2)) transfer=${host#*=}:$((port + member + 5))
+    launch $member "${enter[@]}" mariadbd "${common[@]}" "${options[@]}" \
+      --bind-address="${host#*=}" --port=$((port + member - 1)) \
       --wsrep-cluster-address="gcomm://$seed" --wsrep-node-address="$group" \
       --wsrep-provider-options="gmcast.listen_addr=tcp://$group;ist.recv_addr=$transfer;$single_writer" "$@"
     await $member "SHOW STATUS LIKE 'wsrep_local_state_comment'" $'wsrep_local_state_comment\tSynced'
     seed=${seed:-$group}
   done
+  [ -z "${POLARJ_HOSTS:-}" ] || sql 1 "CREATE USER root@'%'; GRANT ALL ON *.* TO root@'%'"
 }
 
 peer_command 3360 "$@"

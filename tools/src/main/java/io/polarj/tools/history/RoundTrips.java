@@ -1,20 +1,17 @@
 package io.polarj.tools.history;
 
 import io.polarj.server.config.StartException;
-import io.polarj.server.log.LogSetup;
 import io.polarj.tools.site.DelayLine;
-import io.polarj.tools.site.Sandbox;
 import io.polarj.tools.site.Site;
 import io.polarj.tools.site.SiteHost;
 import io.polarj.tools.support.Waits;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,23 +24,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the sequential round trips between hosts that operations need. A count is the increase of
  * the mean latency when the round trip doubles, divided by that increase of the round trip. Time on
- * a processor or a disk is the same in both measurements, unless other programs load the machine.
+ * a processor or a disk is the same in both measurements. They alternate, and the median of the
+ * pairs discards those that background work disturbed.
  */
 @NullMarked
 final class RoundTrips {
-  static final int HOSTS = 3;
-
   private static final List<Integer> CLIENTS = List.of(1, 16);
   private static final Duration SETTLING = Duration.ofSeconds(5);
-  private static final Duration WARM_UP = Duration.ofMillis(500);
+  private static final Duration WARM_UP = Duration.ofMillis(1500);
+  private static final Duration ADAPTATION = Duration.ofMillis(200);
+  private static final Duration SLICE = Duration.ofMillis(800);
 
   /**
    * The mean pause between operations. Without it, reads that need no round trip saturate the
@@ -63,95 +59,27 @@ final class RoundTrips {
       redo.age.max = 64M
       """;
 
-  record Options(
-      int rttMillis,
-      int seconds,
-      int primaries,
-      @Nullable String release,
-      @Nullable String command,
-      boolean processes,
-      Map<String, String> settings) {}
-
-  static final class Entry implements Sandbox.Scenario {
-    @Override
-    public void run(Path root) throws Exception {
-      LogSetup.omitEvents();
-      new RoundTrips(Sandbox.readOptions(root, Options.class), new Site(root)).run();
-    }
-  }
-
   private record Row(TimedOperation operation, int clients) {}
 
   private record Sample(long executions, long nanos) {}
 
-  private final Options options;
+  private final DelayedSite.Options options;
+  private final DelayedSite hosts;
   private final Site site;
   private final DelayLine delay;
   private final Duration rtt;
 
-  private RoundTrips(Options options, Site site) throws IOException {
+  RoundTrips(DelayedSite hosts, DelayedSite.Options options) {
     this.options = options;
-    this.site = site;
-    for (int i = 0; i < HOSTS; i++) {
-      configure(site.addHost());
-    }
-    delay = new DelayLine(site);
-    rtt = Duration.ofMillis(options.rttMillis());
+    this.hosts = hosts;
+    site = hosts.site();
+    delay = hosts.delay();
+    rtt = options.rtt();
   }
 
-  private void configure(SiteHost host) {
-    if (!options.processes()) {
-      host.useThreads();
-    }
-    if (options.release() != null && options.command() != null) {
-      host.useReleaseAtFullSpeed(Path.of(options.release()));
-    } else if (options.release() != null) {
-      host.useRelease(Path.of(options.release()));
-    }
-  }
-
-  private void run() throws IOException, InterruptedException, ExecutionException {
-    site.initCluster(
-        (options.command() == null ? SETTINGS : "")
-            + options.settings().entrySet().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining("\n")));
-    site.install(site.hosts());
-    site.start(site.hosts());
-    site.log("three hosts serve");
-    if (options.command() == null) {
-      count();
-    } else {
-      execute(options.command());
-    }
-  }
-
-  private SqlPort port(SiteHost host, int port) {
-    return new SqlPort(host.address(), port, site.rootPassword());
-  }
-
-  private void execute(String command) throws IOException, InterruptedException {
-    SiteHost primary = site.primary(site.hosts().getFirst());
-    port(primary, Site.PORT).execute("CREATE DATABASE IF NOT EXISTS bench");
-    delay.roundTrip(rtt);
-    ProcessBuilder shell =
-        new ProcessBuilder("sh", "-c", command)
-            .redirectOutput(Redirect.INHERIT)
-            .redirectError(Redirect.INHERIT);
-    shell.environment().put("POLARJ_URL", url(port(primary, Site.PORT)));
-    shell.environment().put("POLARJ_PROXY_URL", url(port(primary, Site.PROXY_PORT)));
-    int code = shell.start().waitFor();
-    if (code != 0) {
-      throw new StartException("the command ended with exit code " + code);
-    }
-  }
-
-  private static String url(SqlPort port) {
-    return "jdbc:mariadb://" + port + "/bench?user=root&password=" + port.password();
-  }
-
-  private void count() throws InterruptedException, ExecutionException {
-    TimedOperation.createTable(port(site.hosts().getFirst(), Site.PORT));
+  void count() throws IOException, InterruptedException, ExecutionException {
+    hosts.startCluster(SETTINGS);
+    TimedOperation.createTable(hosts.port(site.hosts().getFirst(), Site.PORT));
     Map<Row, DoubleSummaryStatistics> counts = new LinkedHashMap<>();
     for (SiteHost primary : site.hosts().subList(0, options.primaries())) {
       delay.roundTrip(Duration.ZERO);
@@ -160,13 +88,11 @@ final class RoundTrips {
       Waits.pause(SETTLING);
       site.log("the primary is on " + primary);
       for (TimedOperation operation : TimedOperation.values()) {
-        SiteHost host = operation.onPrimarysHost ? primary : site.hosts().get(primary.id() % HOSTS);
+        SiteHost host =
+            operation.onPrimarysHost ? primary : site.hosts().get(primary.id() % DelayedSite.HOSTS);
         for (int clients : CLIENTS) {
           Row row = new Row(operation, clients);
-          double count = count(row, port(host, operation.port));
-          site.log(
-              String.format(
-                  Locale.ROOT, "  %s, %d clients: %.2f", operation.title, clients, count));
+          double count = count(row, hosts.port(host, operation.port));
           counts.computeIfAbsent(row, _ -> new DoubleSummaryStatistics()).accept(count);
         }
       }
@@ -188,8 +114,25 @@ final class RoundTrips {
   private double count(Row row, SqlPort target) throws InterruptedException, ExecutionException {
     try (Clients clients = new Clients(row, target)) {
       clients.run(WARM_UP);
-      double shorter = clients.meanNanos(rtt);
-      return (clients.meanNanos(rtt.multipliedBy(2)) - shorter) / rtt.toNanos();
+      double[] counts = new double[options.seconds()];
+      StringBuilder latencies = new StringBuilder();
+      for (int pair = 0; pair < counts.length; pair++) {
+        double shorter = clients.meanNanos(rtt);
+        double longer = clients.meanNanos(rtt.multipliedBy(2));
+        counts[pair] = (longer - shorter) / rtt.toNanos();
+        latencies.append(String.format(Locale.ROOT, " %.1f/%.1f", shorter / 1e6, longer / 1e6));
+      }
+      Arrays.sort(counts);
+      double median = (counts[(counts.length - 1) / 2] + counts[counts.length / 2]) / 2;
+      site.log(
+          String.format(
+              Locale.ROOT,
+              "  %s, %d clients: %.2f (ms:%s)",
+              row.operation.title,
+              row.clients,
+              median,
+              latencies));
+      return median;
     } catch (SQLException e) {
       throw new StartException(row.operation.title + ": " + e.getMessage(), e);
     }
@@ -212,9 +155,9 @@ final class RoundTrips {
 
     double meanNanos(Duration roundTrip) throws InterruptedException, ExecutionException {
       delay.roundTrip(roundTrip);
-      run(WARM_UP);
+      run(ADAPTATION);
       long missesBefore = misses();
-      Sample sample = run(Duration.ofSeconds(options.seconds()));
+      Sample sample = run(SLICE);
       return (double) sample.nanos
           / (row.operation.countsMisses() ? misses() - missesBefore : sample.executions);
     }

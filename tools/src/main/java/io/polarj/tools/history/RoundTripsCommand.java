@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code polarj bench round-trips}: runs {@link RoundTrips} in a sandbox. */
+/** {@code polarj bench round-trips}: runs a {@link DelayedSite} in a sandbox. */
 @NullMarked
 @Command(
     name = "round-trips",
@@ -32,14 +32,17 @@ public final class RoundTripsCommand implements Callable<Integer> {
       description = "The round trip between hosts, up to 50. Counting also uses twice as much.")
   private int rttMillis = 20;
 
-  @Option(names = "--time", paramLabel = "SECONDS", description = "The length of each measurement.")
+  @Option(
+      names = "--time",
+      paramLabel = "SECONDS",
+      description = "The time that each operation runs at each round trip.")
   private int seconds = 3;
 
   @Option(
       names = "--primaries",
       paramLabel = "N",
       description = "How many of the hosts have the primary in turn.")
-  private int primaries = RoundTrips.HOSTS;
+  private int primaries = DelayedSite.HOSTS;
 
   @Option(
       names = "--package",
@@ -51,7 +54,7 @@ public final class RoundTripsCommand implements Callable<Integer> {
       names = "--exec",
       paramLabel = "COMMAND",
       description =
-          "Instead of counting, run this shell command under the delay. POLARJ_URL and POLARJ_PROXY_URL lead to the primary's host. Needs --package.")
+          "Instead of counting, run this shell command under the delay. With --package, a cluster runs on the hosts, and POLARJ_URL leads to its primary. Otherwise they are empty, and POLARJ_HOSTS names them.")
   private @Nullable String command;
 
   @Option(names = "--no-processes", description = "Run each host in one process.")
@@ -75,16 +78,16 @@ public final class RoundTripsCommand implements Callable<Integer> {
         || rttMillis > MAX_RTT_MILLIS
         || seconds < 1
         || primaries < 1
-        || primaries > RoundTrips.HOSTS) {
+        || primaries > DelayedSite.HOSTS) {
       throw new StartException("--rtt must be 1 to 50, --time at least 1, and --primaries 1 to 3");
     }
     if (release != null && !Files.isExecutable(release.resolve("bin/polarj"))) {
       throw new StartException(
           release + " has no bin/polarj; name an unpacked package or a checkout");
     }
-    if (command != null && release == null) {
+    if (command != null && release == null && (noProcesses || !settings.isEmpty())) {
       throw new StartException(
-          "--exec needs --package, whose launcher has the JVM options for full speed");
+          "--exec without --package starts no cluster; add --package, or remove --set and --no-processes");
     }
     if (!Files.isDirectory(in)) {
       throw new StartException("there is no directory " + in);
@@ -92,7 +95,7 @@ public final class RoundTripsCommand implements Callable<Integer> {
     Path root = Files.createTempDirectory(in.toRealPath(), "polarj-round-trips");
     Sandbox.writeOptions(
         root,
-        new RoundTrips.Options(
+        new DelayedSite.Options(
             rttMillis,
             seconds,
             primaries,
@@ -101,7 +104,7 @@ public final class RoundTripsCommand implements Callable<Integer> {
             !noProcesses,
             settings));
     System.out.println("data and logs in " + root);
-    Sandbox.run(RoundTrips.Entry.class, root);
+    Sandbox.run(DelayedSite.Entry.class, root);
     Directories.delete(root);
     return 0;
   }

@@ -96,12 +96,16 @@ public final class SiteHost {
 
   /** Plugs the host in, and runs a command that ends in {@code polarj up}. */
   public void start(ProcessBuilder builder) throws IOException {
-    ip("link set " + name() + " master " + Site.BRIDGE);
+    plugIn();
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     // Linux divides the processors among sessions, so a starting host does not starve its peers.
     builder.command().addFirst("setsid");
     starts++;
     up = builder.redirectErrorStream(true).redirectOutput(outputFile().toFile()).start();
+  }
+
+  public void plugIn() {
+    ip("link set " + name() + " master " + Site.BRIDGE);
   }
 
   /** A command that runs on this host. */
@@ -119,7 +123,6 @@ public final class SiteHost {
       builder.environment().put("POLARJ_CLASS_CACHES", "/nonexistent");
       builder.environment().put("POLARJ_JAVA_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
     }
-
     return builder;
   }
 
