@@ -66,7 +66,16 @@ final class DifferentialTester {
     Answer indexed = subject.text(query, INDEXED);
     compare(Check.INDEX, query, scanned, indexed);
     checkPrepared(query, indexed);
+    checkBatches(query, PLAIN, scanned);
+    checkBatches(query, INDEXED, indexed);
     return scanned;
+  }
+
+  /** The tables are so small that the planner chooses rows for them. */
+  private void checkBatches(Query query, String table, Answer onRows) throws SQLException {
+    if (subject.hasBatches()) {
+      findings.compare(Check.BATCHES, query.text(table), onRows, subject.onBatches(query, table));
+    }
   }
 
   private void checkPrepared(Query query, Answer withLiterals) throws SQLException {
@@ -106,6 +115,7 @@ final class DifferentialTester {
     Answer evaluated = subject.text(values, PLAIN);
     compare(Check.PARTITION, values, evaluated, checkPlans(partition));
     checkReference(values, evaluated);
+    checkBatches(values, PLAIN, evaluated);
   }
 
   /** Adding 0 hides the equality from the planner, which then compares every pair of rows. */

@@ -13,6 +13,7 @@ final class Findings {
     PREPARED,
     PARTITION,
     HASH_JOIN,
+    BATCHES,
     REFERENCE,
     PREPARED_REFERENCE,
     ROWS_EXAMINED

@@ -135,6 +135,9 @@ final class RangeTester {
       checkRowsExamined(query, subject.rowsExamined() - before);
     }
     compare(Check.INDEX, query, scanned, chosen);
+    if (subject.hasBatches()) {
+      compare(Check.BATCHES, query, scanned, subject.onBatches(query, INDEXED));
+    }
     Query forced = hinted(generated.query(), force);
     compare(Check.INDEX, forced, scanned, subject.text(forced, INDEXED));
     if (generated.changes() != null) {

@@ -37,6 +37,7 @@ final class ScratchDatabase implements AutoCloseable {
   private final Connection connection;
   private final String name = "differential_" + UUID.randomUUID().toString().replace('-', '_');
   private String examinedCounters;
+  private Boolean hasBatches;
 
   ScratchDatabase(String url) throws SQLException {
     Properties options = new Properties();
@@ -66,6 +67,24 @@ final class ScratchDatabase implements AutoCloseable {
       return rows(statement.executeQuery(query.text(table)));
     } catch (SQLException e) {
       return error(e);
+    }
+  }
+
+  /** Whether the server has batch execution, which MySQL does not. */
+  boolean hasBatches() throws SQLException {
+    if (hasBatches == null) {
+      hasBatches = !status("Polarj_batch_runs").isEmpty();
+    }
+    return hasBatches;
+  }
+
+  /** Like {@link #text}, with batches wherever the plan can have them. */
+  Answer onBatches(Query query, String table) throws SQLException {
+    execute("SET polarj_batch_execution = FORCED");
+    try {
+      return text(query, table);
+    } finally {
+      execute("SET polarj_batch_execution = DEFAULT");
     }
   }
 

@@ -67,7 +67,13 @@ class DifferentialTest {
       tester.createTables();
       Findings findings = tester.run(rounds);
       assertThat(findings.all()).as("seed %d", SEED).isEmpty();
-      assertThat(findings.comparisons()).isGreaterThan(6 * rounds);
+      assertThat(findings.comparisons()).isGreaterThan(12 * rounds);
+      Query runs =
+          new Query(
+              "SELECT VARIABLE_VALUE > "
+                  + rounds
+                  + " FROM performance_schema.session_status WHERE VARIABLE_NAME = 'Polarj_batch_runs'");
+      assertThat(subject.text(runs, "").rows()).containsExactly("1");
     }
   }
 
@@ -116,7 +122,7 @@ class DifferentialTest {
       assertThat(tester.run(10).all())
           .extracting(Finding::check)
           .contains(Check.INDEX, Check.PREPARED, Check.REFERENCE)
-          .doesNotContain(Check.PARTITION, Check.HASH_JOIN, Check.INTERNAL_ERROR);
+          .doesNotContain(Check.PARTITION, Check.HASH_JOIN, Check.BATCHES, Check.INTERNAL_ERROR);
     }
   }
 }

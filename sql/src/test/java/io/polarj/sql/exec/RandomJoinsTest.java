@@ -80,6 +80,11 @@ class RandomJoinsTest {
         List<String> actual = client.rows(variant);
         checks.check(() -> check(query, "seed " + SEED + ": " + variant, actual, all));
       }
+      client.run("SET polarj_batch_execution = FORCED");
+      List<String> onBatches = client.rows(variants.getFirst());
+      client.run("SET polarj_batch_execution = DEFAULT");
+      checks.check(() ->
+          check(query, "seed " + SEED + ", on batches: " + variants.getFirst(), onBatches, all));
     }
     checks.assertAll();
   }

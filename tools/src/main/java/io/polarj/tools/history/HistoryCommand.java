@@ -197,8 +197,10 @@ public final class HistoryCommand implements Callable<Integer> {
         clients.writeToPrimary(SqlPort.local(port), Duration.ofMillis(thinkMillis));
       }
       clients.readFrom("the primary", SqlPort.local(port), READ_INTERVAL);
+      clients.readColumnsFrom("the primary", SqlPort.local(port), READ_INTERVAL);
       for (int replica = 1; replica <= readers; replica++) {
         clients.readFrom("a replica", SqlPort.local(port + replica), READ_INTERVAL);
+        clients.readColumnsFrom("a replica", SqlPort.local(port + replica), READ_INTERVAL);
       }
       if (!noStandby) {
         clients.readFrom("the standby", SqlPort.local(port + STANDBY_PORT_OFFSET), READ_INTERVAL);

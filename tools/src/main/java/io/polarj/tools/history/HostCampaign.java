@@ -55,6 +55,7 @@ final class HostCampaign {
       int lastRound,
       Set<HostFault> faults,
       boolean processes,
+      boolean xengine,
       int maxPauseSeconds,
       int thinkMillis,
       Map<String, String> settings) {}
@@ -94,7 +95,8 @@ final class HostCampaign {
 
   private void run() throws IOException, SQLException {
     startCluster();
-    HostClients clients = new HostClients(site, Duration.ofMillis(options.thinkMillis()));
+    HostClients clients =
+        new HostClients(site, Duration.ofMillis(options.thinkMillis()), options.xengine());
     VolumeFiller filler = new VolumeFiller(clients.port(site.hosts().getFirst(), Site.PORT));
     ClientThreads threads = clients.lists().threads();
     threads.awaitProgress(threads.all());

@@ -26,9 +26,9 @@ final class HostClients {
   private final List<Client> proxyReaders = new ArrayList<>();
   private final List<Client> probes = new ArrayList<>();
 
-  HostClients(Site site, Duration thinkTime) {
+  HostClients(Site site, Duration thinkTime, boolean lsm) {
     password = site.rootPassword();
-    lists = new ListAppendClients(port(site.hosts().getFirst(), Site.PORT), /* lsm= */ false);
+    lists = new ListAppendClients(port(site.hosts().getFirst(), Site.PORT), lsm);
     for (SiteHost host : site.hosts()) {
       SqlPort proxy = port(host, Site.PROXY_PORT);
       probes.add(lists.probe(proxy, thinkTime.dividedBy(2)));
@@ -36,6 +36,7 @@ final class HostClients {
       proxyReaders.addAll(lists.readFrom("a proxy", proxy, thinkTime));
       lists.writeToPrimary(port(host, Site.PORT), thinkTime);
       lists.readFrom("a replica", port(host, Site.PORT + 1), thinkTime);
+      lists.readColumnsFrom("a replica", port(host, Site.PORT + 1), thinkTime);
     }
   }
 

@@ -56,6 +56,9 @@ public final class HostsCommand implements Callable<Integer> {
       description = "Run each host in one process, which a fault of one role then hits as a whole.")
   private boolean noProcesses;
 
+  @Option(names = "--xengine", description = "Keep the lists in an XENGINE table.")
+  private boolean xengine;
+
   @Option(
       names = "--think",
       paramLabel = "MILLIS",
@@ -90,6 +93,7 @@ public final class HostsCommand implements Callable<Integer> {
             rounds,
             FaultDeck.parse(HostFault.class, faults),
             !noProcesses,
+            xengine,
             maxPauseSeconds,
             thinkMillis,
             settings);

@@ -95,6 +95,20 @@ public final class ListAppendClients implements AutoCloseable {
     return both;
   }
 
+  /** Starts a strict reader that gets its rows from the node's column cache. */
+  void readColumnsFrom(String role, SqlPort port, Duration thinkTime) {
+    Client client =
+        threads.start(
+            "read on batches on " + role,
+            port,
+            thinkTime,
+            statement -> {
+              statement.execute("SET polarj_batch_execution = FORCED");
+              return reader(statement, port, true);
+            });
+    readers.add(client);
+  }
+
   private Operation writer(Statement statement, long serverId) {
     long connection = connections.incrementAndGet();
     return () -> transaction(statement, serverId, connection);
