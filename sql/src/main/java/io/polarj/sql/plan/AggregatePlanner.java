@@ -1,7 +1,6 @@
 package io.polarj.sql.plan;
 
 import io.polarj.sql.expr.aggregate.Aggregates;
-import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
 import io.polarj.sql.operator.aggregate.OrderedAggregateNode;
@@ -13,6 +12,7 @@ import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
+import io.polarj.sql.plan.batch.BatchChoice;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.ArrayList;
@@ -100,7 +100,8 @@ final class AggregatePlanner {
             aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
     double maxCost = inputCost;
     if (inputCost < NEGLIGIBLE_COST
-        && aggregate.getAggCallList().stream().anyMatch(Aggregates::roundsByOrder)) {
+        && aggregate.getAggCallList().stream()
+            .anyMatch(call -> Aggregates.roundsByOrder(call, aggregate.getInput()))) {
       maxCost = Math.min(NEGLIGIBLE_COST, MAX_LOOKUP_FACTOR * inputCost);
       if (!input.ordered()) { // For the first row alone, an index is cheaper than a sort.
         input = planner.plan(aggregate.getInput(), new Request(needs, List.of(), order, 1));
@@ -170,9 +171,7 @@ final class AggregatePlanner {
     Planned input =
         planner.plan(
             aggregate.getInput(), new Request(needs, List.of(), order, Double.POSITIVE_INFINITY));
-    BatchMode mode = planner.context().batchMode();
-    if (mode == BatchMode.FORCED
-        || (mode == BatchMode.ON && planner.context().queryCost().work(input) >= NEGLIGIBLE_COST)) {
+    if (BatchChoice.isWorthBatches(input, planner.context())) {
       Planned ofGroups = RollupOfGroups.plan(planner, aggregate);
       if (ofGroups != null) {
         return planner.filtered(ofGroups, request.conditions());

@@ -166,7 +166,7 @@ class BatchExecutionTest {
         "SELECT SUM(k) FROM t FOR SHARE",
         "SELECT SUM(k) FROM t FORCE INDEX (PRIMARY)",
         "SELECT SUM(k * RAND()) FROM t",
-        "SELECT SUM(f) FROM t JOIN d ON n = k"
+        "SELECT SUM(f) FROM (SELECT f FROM t UNION ALL SELECT f FROM t) u"
       })
   void othersStayOnRows(String query) throws SQLException {
     assertThat(client.rows(query)).isNotEmpty();

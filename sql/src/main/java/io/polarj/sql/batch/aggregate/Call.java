@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * state.
  *
  * @param arguments input fields, which have these types
+ * @param roundsByOrder whether it adds floating-point numbers in the order of their rows
  */
 @NullMarked
 public record Call(
@@ -22,7 +23,8 @@ public record Call(
     int[] arguments,
     List<ColumnType> types,
     ColumnType result,
-    Aggregation aggregation) {
+    Aggregation aggregation,
+    boolean roundsByOrder) {
   private boolean isSum() {
     return name.equals("SUM") || name.equals("AVG");
   }
@@ -43,7 +45,7 @@ public record Call(
     if (isSum() && exact && result.kind() == TypeKind.DECIMAL) {
       return new ExactSums(type, name.equals("AVG"), run.allocateBuffer());
     }
-    if (isSum() && NumericTypes.isApproximate(type)) {
+    if (isSum() && roundsByOrder && NumericTypes.isApproximate(type)) {
       return new DoubleSums(name.equals("AVG"));
     }
     Accumulators boxed = new Accumulators(aggregation, name.equals("ANY_VALUE"), run.statement());

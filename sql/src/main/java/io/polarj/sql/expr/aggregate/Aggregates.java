@@ -16,9 +16,12 @@ import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Join;
 
 /** Accumulators for the aggregate calls of bound queries. */
 public final class Aggregates {
@@ -26,6 +29,9 @@ public final class Aggregates {
 
   /** Each group reserves the declared length of a string up to this many characters. */
   private static final int MAX_RESERVED_LENGTH = 1024;
+
+  private static final Set<String> ROUNDING =
+      Set.of("SUM", "$SUM0", "AVG", "STDDEV_POP", "STDDEV_SAMP", "VAR_POP", "VAR_SAMP");
 
   private Aggregates() {}
 
@@ -39,6 +45,14 @@ public final class Aggregates {
       types.add(MySqlTypes.columnType(input.getRowType().getFieldList().get(field).getType()));
     }
     long stateBytes = stateBytes(call);
+    if (rounds(call) && !roundsByOrder(call, input)) {
+      String name = call.getAggregation().getName();
+      return new Aggregation(
+          ExactMoments.of(name, types.getFirst()),
+          call.isDistinct() ? List.copyOf(types) : List.of(),
+          stateBytes + ExactMoments.maxBytes(name, types.getFirst()),
+          !call.isDistinct());
+    }
     return new Aggregation(
         plain(call, types, input),
         call.isDistinct() ? List.copyOf(types) : List.of(),
@@ -62,7 +76,7 @@ public final class Aggregates {
           case "AVG" -> () -> new AverageOfSums();
           default -> null;
         };
-    return maker != null && (own.mergeable() || name.equals("GROUPING"))
+    return maker != null && !rounds(call) && (own.mergeable() || name.equals("GROUPING"))
         ? new Aggregation(maker, List.of(), own.stateBytes(), false)
         : null;
   }
@@ -87,9 +101,24 @@ public final class Aggregates {
     };
   }
 
-  /** Whether another order of the rows can change the last digits of the result. */
-  public static boolean roundsByOrder(AggregateCall call) {
-    return MySqlTypes.columnType(call.getType()).kind() == TypeKind.DOUBLE && !isAssociative(call);
+  /**
+   * Whether another order of the input's rows can change the last digits of the result. The order
+   * of joined or grouped rows depends on the plan, so these are added exactly. Others are added in
+   * their order, as in MySQL.
+   */
+  public static boolean roundsByOrder(AggregateCall call, RelNode input) {
+    return rounds(call) && !joinsOrGroups(input);
+  }
+
+  private static boolean rounds(AggregateCall call) {
+    return ROUNDING.contains(call.getAggregation().getName())
+        && MySqlTypes.columnType(call.getType()).kind() == TypeKind.DOUBLE;
+  }
+
+  private static boolean joinsOrGroups(RelNode rel) {
+    return rel instanceof Join
+        || rel instanceof Aggregate
+        || rel.getInputs().stream().anyMatch(Aggregates::joinsOrGroups);
   }
 
   /** The rounding of floating-point sums depends on the order of the additions. */

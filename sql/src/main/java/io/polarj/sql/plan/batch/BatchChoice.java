@@ -66,6 +66,15 @@ public final class BatchChoice {
     this.byRows = byRows;
   }
 
+  /** Whether a plan is large enough to try another form of its query that suits batches better. */
+  public static boolean isWorthBatches(Planned planned, PlanContext context) {
+    return switch (context.batchMode()) {
+      case OFF -> false;
+      case ON -> context.queryCost().work(planned) >= MIN_ROW_COST;
+      case FORCED -> true;
+    };
+  }
+
   public Planned plan(RelNode rel, Request request) {
     boolean wasEnclosed = enclosed;
     boolean part = isPart(rel, request);

@@ -131,13 +131,14 @@ final class BatchPlanner {
     return rows == null ? null : withSubQueries(rel, rows, subQueries);
   }
 
-  private boolean isConstant(RexNode condition) {
+  boolean isConstant(RexNode condition) {
     return LogicalRewrites.plain(condition) && level.fields(List.of(condition)).isEmpty();
   }
 
-  private @Nullable Candidate onlyIf(List<RexNode> constants, @Nullable Candidate input) {
-    return input == null
-        ? null
+  /** Reads the input only if the conditions hold. */
+  @Nullable Candidate onlyIf(List<RexNode> constants, @Nullable Candidate input) {
+    return input == null || constants.isEmpty()
+        ? input
         : new Candidate(
             input.rows(),
             input.cost(),
@@ -273,7 +274,8 @@ final class BatchPlanner {
               written.getArgList().stream().mapToInt(Integer::intValue).toArray(),
               types(rows, written.getArgList()),
               MySqlTypes.columnType(written.getType()),
-              Aggregates.accumulator(written, rows));
+              Aggregates.accumulator(written, rows),
+              Aggregates.roundsByOrder(written, rows));
       calls.add(call);
       read.addAll(written.getArgList());
     }

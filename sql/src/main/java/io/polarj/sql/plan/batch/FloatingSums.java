@@ -4,7 +4,6 @@ import io.polarj.sql.batch.BatchNode;
 import io.polarj.sql.batch.aggregate.BatchAggregate;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.bind.rel.WindowRel;
-import io.polarj.sql.bind.validate.BuiltInFunctions;
 import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.operator.ConstantFilterNode;
@@ -20,17 +19,17 @@ import io.polarj.sql.operator.aggregate.SegmentedAggregateNode;
 import io.polarj.sql.plan.analysis.Subtree;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Keeps batches from changing a floating-point sum or variance, whose last digits depend on the
- * order of its rows. Batches can return rows in another order than the row plan, so they neither
- * feed such an aggregation nor contain one. The exception is an aggregation at the top of its
- * batches, if both of its plans read one table in the order of the primary key.
+ * Keeps batches from changing a floating-point sum or variance whose last digits depend on the
+ * order of its rows; see {@link Aggregates#roundsByOrder}. Batches can return rows in another order
+ * than the row plan, so they neither feed such an aggregation nor contain one. The exception is an
+ * aggregation at the top of its batches, if both of its plans read one table in the order of the
+ * primary key.
  */
 @NullMarked
 public final class FloatingSums {
@@ -65,16 +64,13 @@ public final class FloatingSums {
   static boolean areIn(RelNode rel) {
     return switch (rel) {
       case Aggregate aggregate ->
-          aggregate.getAggCallList().stream().anyMatch(Aggregates::roundsByOrder);
+          aggregate.getAggCallList().stream()
+              .anyMatch(call -> Aggregates.roundsByOrder(call, aggregate.getInput()));
       case WindowRel window ->
-          window.calls().stream().map(WindowRel.Call::function).anyMatch(FloatingSums::sumsAFrame);
+          window.calls().stream()
+              .anyMatch(call -> Aggregates.roundsByOrder(call.function(), window.getInput()));
       default -> false;
     };
-  }
-
-  private static boolean sumsAFrame(AggregateCall call) {
-    return !BuiltInFunctions.window().contains(call.getAggregation().getName())
-        && Aggregates.roundsByOrder(call);
   }
 
   private static boolean isOneTable(RelNode rel) {
