@@ -20,9 +20,10 @@ import org.jspecify.annotations.NullMarked;
 final class GroupNumbers {
   private final List<KeyCoder> coders;
   private final LongTable table;
+  private final Allocation memory;
 
   GroupNumbers(List<ColumnType> types, BatchRun run) {
-    Allocation memory = run.allocateBuffer();
+    memory = run.allocateBuffer();
     coders = types.stream().map(type -> KeyCoder.of(type, run.newKeyTable())).toList();
     table = new LongTable(types.size(), 0, bytes -> OutOfWorkMemory.unlessReserved(memory, bytes));
   }
@@ -39,7 +40,7 @@ final class GroupNumbers {
   }
 
   KeyCoder.Prepared prepare(int field, Vector values, Worker worker) {
-    return coders.get(field).prepare(values, worker::keep);
+    return coders.get(field).prepareRemembering(values, worker::keep, memory);
   }
 
   /** Whether these rows can be numbered: each value has a number, and the memory suffices. */

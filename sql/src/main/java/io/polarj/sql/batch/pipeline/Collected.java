@@ -43,7 +43,7 @@ public final class Collected {
     if (!complete) {
       return null;
     }
-    Batch all = Batch.concat(List.copyOf(batches), width, fields);
+    Batch all = Batch.concat(List.copyOf(batches), width, fields).shared(fields);
     batches.clear();
     batches.add(all);
     return all;

@@ -165,6 +165,11 @@ public final class Batch {
         index -> Vectors.concat(batches.stream().map(batch -> batch.field(index)).toList()));
   }
 
+  /** See {@link Vector#shared}. */
+  public Batch shared(int[] indexes) {
+    return computed(size, width(), indexes, index -> field(index).shared());
+  }
+
   /** Computes these fields now. The batch has no others. */
   public static Batch computed(int size, int width, int[] indexes, IntFunction<Vector> source) {
     Batch batch =

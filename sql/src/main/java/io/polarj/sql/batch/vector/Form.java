@@ -62,8 +62,17 @@ public sealed interface Form {
     }
   }
 
-  /** Positions among values of any class. Two positions can have equal values. */
-  record Dictionary(LongFunction<Object> entries) implements Form {
+  /**
+   * Positions among values of any class. Two positions can have equal values.
+   *
+   * @param sharedEntries their number if their memory is counted until the run ends, as that of a
+   *     join's table is, and otherwise 0
+   */
+  record Dictionary(LongFunction<Object> entries, int sharedEntries) implements Form {
+    public Dictionary(LongFunction<Object> entries) {
+      this(entries, 0);
+    }
+
     @Override
     public Object box(long number) {
       return entries.apply(number);

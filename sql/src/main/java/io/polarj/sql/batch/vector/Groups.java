@@ -1,5 +1,6 @@
 package io.polarj.sql.batch.vector;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,9 +23,7 @@ public record Groups(int[] ids, int[] firstRows) {
     int[] ids = new int[rows];
     int slots = slots(keys, ids);
     if (slots == 0) {
-      LongTable table = new LongTable(keys.size(), rows, _ -> {});
-      return numbered(
-          table.intern(rows, keys.stream().map(Vector::numbers).toList()), table.size());
+      return hashed(rows, keys.stream().map(Vector::numbers).toArray(long[][]::new));
     }
     int[] idsPlusOne = new int[slots];
     int count = 0;
@@ -35,6 +34,41 @@ public record Groups(int[] ids, int[] firstRows) {
       ids[row] = idsPlusOne[ids[row]] - 1;
     }
     return numbered(ids, count);
+  }
+
+  /** The table holds only the numbers of the groups, so that it fits the processor's cache. */
+  private static Groups hashed(int rows, long[][] keys) {
+    long[] hashes = new long[rows];
+    for (long[] key : keys) {
+      for (int row = 0; row < rows; row++) {
+        hashes[row] = LongTable.mix(hashes[row], key[row]);
+      }
+    }
+    int[] idsPlusOne = new int[4 * Integer.highestOneBit(rows + 1)];
+    int shift = Long.numberOfLeadingZeros(idsPlusOne.length - 1);
+    int[] ids = new int[rows];
+    int[] firstRows = new int[rows];
+    int count = 0;
+    for (int row = 0; row < rows; row++) {
+      int at = (int) (hashes[row] >>> shift);
+      while (idsPlusOne[at] != 0 && !areEqual(hashes, keys, firstRows[idsPlusOne[at] - 1], row)) {
+        at = (at + 1) & (idsPlusOne.length - 1);
+      }
+      if (idsPlusOne[at] == 0) {
+        firstRows[count++] = row;
+        idsPlusOne[at] = count;
+      }
+      ids[row] = idsPlusOne[at] - 1;
+    }
+    return new Groups(ids, Arrays.copyOf(firstRows, count));
+  }
+
+  private static boolean areEqual(long[] hashes, long[][] keys, int one, int other) {
+    boolean equal = hashes[one] == hashes[other];
+    for (int i = 0; equal && i < keys.length; i++) {
+      equal = keys[i][one] == keys[i][other];
+    }
+    return equal;
   }
 
   /** Gives each combination a slot, and returns the number of slots, or 0 if they are too many. */

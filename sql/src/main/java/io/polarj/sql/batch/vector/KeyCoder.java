@@ -2,12 +2,15 @@ package io.polarj.sql.batch.vector;
 
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.HeapSize;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.spill.KeyTable;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
@@ -28,6 +31,9 @@ public final class KeyCoder {
   private final ValueOrder order;
   private final @Nullable Form form;
   private final KeyTable values;
+
+  /** By position in a shared dictionary, the number plus one, or 0 if it has not been looked up. */
+  private final Map<Form.Dictionary, int[]> remembered = new HashMap<>(0);
 
   /** {@code form} is null if the values are numbered in the empty table {@code values}. */
   public KeyCoder(ValueOrder order, @Nullable Form form, KeyTable values) {
@@ -62,6 +68,46 @@ public final class KeyCoder {
     long[] own = vector.form().equals(form) ? vector.numbers() : converted(vector, formless);
     long[] numbers = form == Form.Plain.DOUBLE ? withoutNegativeZero(own) : own;
     return new Prepared(vector, _ -> numbers, formless);
+  }
+
+  /**
+   * Like {@link #prepare}, if a single thread does all interning and searching. Each entry of a
+   * shared dictionary then gets its key once for all batches, as far as {@code memory} allows.
+   */
+  public Prepared prepareRemembering(Vector vector, LongConsumer bytes, Allocation memory) {
+    return form == null
+            && vector.form() instanceof Form.Dictionary entries
+            && entries.sharedEntries() > 0
+        ? new Prepared(
+            vector,
+            numberOfKey -> numberedOnce(vector, entries, numberOfKey, memory),
+            new BitSet(0))
+        : prepare(vector, bytes);
+  }
+
+  private long[] numberedOnce(
+      Vector vector,
+      Form.Dictionary entries,
+      ToLongFunction<Object> numberOfKey,
+      Allocation memory) {
+    int size = entries.sharedEntries();
+    int[] known =
+        remembered.computeIfAbsent(
+            entries, _ -> new int[memory.tryGrow((long) Integer.BYTES * size) ? size : 0]);
+    long[] numbers = vector.numbers().clone();
+    for (int row = 0; row < numbers.length; row++) {
+      if (numbers[row] != Vector.NULL) {
+        int position = (int) numbers[row];
+        numbers[row] = position < known.length ? known[position] - 1 : UNKNOWN;
+        if (numbers[row] == UNKNOWN) {
+          numbers[row] = numberOfKey.applyAsLong(order.key(entries.box(position)));
+          if (position < known.length) {
+            known[position] = (int) numbers[row] + 1;
+          }
+        }
+      }
+    }
+    return numbers;
   }
 
   private @Nullable Object[] keys(Vector vector) {

@@ -95,7 +95,7 @@ public final class LongTable {
     }
   }
 
-  private static long mix(long hash, long number) {
+  static long mix(long hash, long number) {
     long product = (hash + number) * GOLDEN_RATIO;
     return (product ^ (product >>> Integer.SIZE)) * GOLDEN_RATIO;
   }

@@ -99,10 +99,22 @@ public record Vector(long[] numbers, Form form) {
     return ordered ? Long::compare : null;
   }
 
-  /** The same values, with a dictionary of only their own, whose size goes to {@code bytes}. */
+  /** For values that stay in counted memory until the run ends, and so need no further copies. */
+  Vector shared() {
+    return form instanceof Form.Dictionary dictionary
+            && dictionary.sharedEntries() == 0
+            && !isAllNull()
+        ? new Vector(numbers, new Form.Dictionary(dictionary.entries(), (int) max() + 1))
+        : this;
+  }
+
+  /**
+   * The same values, with a shared dictionary or one of only their own. Their size goes to {@code
+   * bytes}.
+   */
   public Vector kept(LongConsumer bytes) {
     bytes.accept(Batch.OBJECT_BYTES + (long) Long.BYTES * numbers.length);
-    if (!(form instanceof Form.Dictionary)) {
+    if (!(form instanceof Form.Dictionary dictionary) || dictionary.sharedEntries() > 0) {
       return this;
     }
     Groups distinct = Groups.of(numbers.length, List.of(this));

@@ -7,7 +7,9 @@ import io.polarj.sql.expr.Truth;
 import io.polarj.sql.expr.function.StringArguments;
 import io.polarj.sql.expr.function.StringFunction;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A LIKE pattern. {@code %} matches any sequence and {@code _} any one character. Other characters
@@ -30,7 +32,28 @@ public final class LikePattern {
 
   private static final int STEPS_PER_CHECK = 1 << 16;
 
+  private static final int ASCII_CHARACTERS = 128;
+
+  /** By collation and ASCII character, the lowest one that matches it. */
+  private static final Map<Collation, byte[]> ASCII_CLASSES = new ConcurrentHashMap<>();
+
   private LikePattern() {}
+
+  private static byte[] asciiClasses(Collation collation) {
+    byte[] classes = new byte[ASCII_CHARACTERS];
+    for (int character = 0; character < classes.length; character++) {
+      while (!CollationOrder.sameCharacter(collation, character, classes[character])) {
+        classes[character]++;
+      }
+    }
+    return classes;
+  }
+
+  private static boolean same(int found, int wanted, Collation collation, byte[] ascii) {
+    return (found | wanted) < ASCII_CHARACTERS
+        ? ascii[found] == ascii[wanted]
+        : CollationOrder.sameCharacter(collation, found, wanted);
+  }
 
   private static Object like(StringArguments a) {
     String escape = Objects.requireNonNullElse(a.string(2, null), "\\");
@@ -70,8 +93,9 @@ public final class LikePattern {
   }
 
   /** {@code check} runs now and then, because the time is the product of both lengths at worst. */
-  static boolean matches(
+  public static boolean matches(
       String value, String pattern, int escape, Collation collation, Runnable check) {
+    byte[] ascii = ASCII_CLASSES.computeIfAbsent(collation, LikePattern::asciiClasses);
     int t = 0;
     int p = 0;
     int starText = -1;
@@ -98,7 +122,7 @@ public final class LikePattern {
       }
       boolean any = wanted == '_' && !escaped;
       int found = value.codePointAt(t);
-      if (wanted >= 0 && (any || CollationOrder.sameCharacter(collation, found, wanted))) {
+      if (wanted >= 0 && (any || same(found, wanted, collation, ascii))) {
         p = next;
         t += Character.charCount(found);
       } else if (starPattern < 0) {
@@ -106,7 +130,7 @@ public final class LikePattern {
       } else {
         starText += Character.charCount(value.codePointAt(starText));
         if (p == starPattern && wanted >= 0) {
-          starText = nextMatch(value, starText, wanted, collation);
+          starText = nextMatch(value, starText, wanted, collation, ascii);
         }
         p = starPattern;
         t = starText;
@@ -119,11 +143,12 @@ public final class LikePattern {
   }
 
   /** The first position from {@code from} on that matches the character, or the length. */
-  private static int nextMatch(String value, int from, int wanted, Collation collation) {
+  private static int nextMatch(
+      String value, int from, int wanted, Collation collation, byte[] ascii) {
     int at = from;
     while (at < value.length()) {
       int found = value.codePointAt(at);
-      if (CollationOrder.sameCharacter(collation, found, wanted)) {
+      if (same(found, wanted, collation, ascii)) {
         break;
       }
       at += Character.charCount(found);

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.batch;
 
+import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.batch.BatchScan;
@@ -10,6 +11,7 @@ import io.polarj.sql.batch.kernel.Compare;
 import io.polarj.sql.batch.kernel.Conjunction;
 import io.polarj.sql.batch.kernel.FieldKernels;
 import io.polarj.sql.batch.kernel.Kernel;
+import io.polarj.sql.batch.kernel.Like;
 import io.polarj.sql.batch.kernel.RowKernel;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.expr.Converter;
@@ -22,6 +24,7 @@ import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.join.EqualityKey;
+import io.polarj.sql.value.type.Derivation;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
 import java.util.ArrayList;
@@ -178,6 +181,10 @@ final class KernelCompiler {
     if (node instanceof RexInputRef reference) {
       return FieldKernels.operand(reference.getIndex(), type(node));
     }
+    Kernel like = like(node);
+    if (like != null) {
+      return like;
+    }
     int fields = compilation.references(node).fields().cardinality();
     if (!(node instanceof RexCall call) || fields == 0 || (fields == 1 && readsText(call))) {
       return null;
@@ -191,6 +198,38 @@ final class KernelCompiler {
       case CASE -> Branches.caseOf(operands(call));
       default -> Compare.outcomes(call.getKind()) != 0 ? comparison(call) : arithmetic(call);
     };
+  }
+
+  /** Null unless it is a LIKE or NOT LIKE whose operands need no conversion. */
+  private @Nullable Kernel like(RexNode node) {
+    if (node.isA(SqlKind.NOT)) {
+      Kernel negated = like(((RexCall) node).getOperands().getFirst());
+      return negated == null ? null : Branches.not(negated);
+    }
+    if (!(node instanceof RexCall call)
+        || !call.isA(SqlKind.LIKE)
+        || call.getOperands().size() != 2
+        || !(call.getOperands().getFirst() instanceof RexInputRef field)
+        || !isConstant(call.getOperands().getLast())) {
+      return null;
+    }
+    List<ColumnType> types = call.getOperands().stream().map(KernelCompiler::type).toList();
+    Collation collation = types.getFirst().collation();
+    return types.stream()
+                .allMatch(type ->
+                    isPlainText(type)
+                        && type.collation().characterSet() == collation.characterSet())
+            && Derivation.forComparison(types, "like") == collation
+        ? new Like(
+            field.getIndex(),
+            comparand(call.getOperands().getLast(), Converter.IDENTITY),
+            collation)
+        : null;
+  }
+
+  private static boolean isPlainText(ColumnType type) {
+    return Set.of(TypeKind.CHAR, TypeKind.VARCHAR, TypeKind.TEXT).contains(type.kind())
+        && type.collation() != Collation.BINARY;
   }
 
   private List<Kernel> operands(RexCall call) {
