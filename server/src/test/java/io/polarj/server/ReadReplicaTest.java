@@ -164,6 +164,17 @@ class ReadReplicaTest {
   }
 
   @Test
+  void replicaSeesHistogramsAndLeavesTheirChangesToThePrimary() {
+    String shown = "SELECT COUNT(*) FROM information_schema.COLUMN_STATISTICS";
+    primary.run("ANALYZE TABLE a UPDATE HISTOGRAM ON v");
+    assertThat(reader.run(shown)).isEqualTo("1");
+    reader.run("ANALYZE TABLE a DROP HISTOGRAM ON v");
+    assertThat(primary.run(shown)).isEqualTo("1");
+    primary.run("ANALYZE TABLE a DROP HISTOGRAM ON v");
+    assertThat(reader.run(shown)).isEqualTo("0");
+  }
+
+  @Test
   void killEndsTheWaitForReplicas() throws Exception {
     reader.run("BEGIN", READ_A);
     var drop = onPrimary().start("DROP TABLE a");

@@ -14,7 +14,9 @@ public record ObjectKey(Kind kind, String schema, String name) implements Compar
     ACCOUNT,
     VARIABLES,
     /** A dropped schema in the {@link RecycleBin}. */
-    RECYCLED;
+    RECYCLED,
+    /** Stored in the definition of its table, as a trigger is. */
+    HISTOGRAM;
 
     /** Whether an object of this kind belongs to a schema, and is dropped with it. */
     public boolean inSchema() {

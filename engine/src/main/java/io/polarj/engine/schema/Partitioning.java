@@ -135,7 +135,7 @@ public record Partitioning(
   public TableDef leafDefinition(TableDef table, int leaf) {
     Partition partition = leaves().get(leaf);
     Map<String, String> options = new HashMap<>(table.options());
-    options.keySet().removeAll(List.of("TRIGGER", "AUTO_INCREMENT"));
+    options.keySet().removeAll(List.of("TRIGGER", "HISTOGRAM", "AUTO_INCREMENT"));
     options.putAll(partition.options());
     Map<Class<?>, TableExtension> extensions = new HashMap<>();
     Stream.of(table.extensions(), partition.extensions(), List.of(nameOf(leaf)))

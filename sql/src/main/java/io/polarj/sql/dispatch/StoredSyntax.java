@@ -43,6 +43,8 @@ final class StoredSyntax {
 
   private static final Map<String, Pattern> SINCE_0_6 =
       Map.of(
+          "a statement on histograms",
+          Pattern.compile(" (UPDATE|DROP) HISTOGRAM ON "),
           "query attributes",
           Pattern.compile("(?<! \\.) MYSQL_QUERY_ATTRIBUTE_STRING \\(|INSTALL COMPONENT '"),
           "a certificate requirement or password expiry",

@@ -3,6 +3,7 @@ package io.polarj.sql.parse;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.statistics.Histogram;
 import io.polarj.sql.parse.ast.NamedCommand;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.SessionCommand.FlushOption;
@@ -203,7 +204,37 @@ final class CommandParser {
     while (checks && !tokens.atEnd()) {
       checkMode(tokens);
     }
-    return new SessionCommand.Maintain(operation, tables);
+    return new SessionCommand.Maintain(
+        operation,
+        tables,
+        null,
+        operation == SessionCommand.Maintenance.ANALYZE && !tokens.atEnd() ? histograms() : null);
+  }
+
+  private SessionCommand.Histograms histograms() {
+    boolean drops = tokens.accept("DROP");
+    if (!drops) {
+      tokens.expect("UPDATE");
+    }
+    tokens.expect("HISTOGRAM");
+    tokens.expect("ON");
+    List<String> columns = tokens.list(tokens::name);
+    if (drops) {
+      return new SessionCommand.Histograms(columns, 0);
+    }
+    long buckets = Histogram.DEFAULT_BUCKETS;
+    if (tokens.accept("WITH")) {
+      buckets = tokens.number();
+      tokens.expect("BUCKETS");
+    }
+    if (buckets < 1 || buckets > Histogram.MAX_BUCKETS) {
+      throw SqlError.DATA_OUT_OF_RANGE.with("Number of buckets", "ANALYZE TABLE");
+    }
+    if (tokens.acceptAll("AUTO", "UPDATE") || tokens.acceptAll("USING", "DATA")) {
+      throw SqlError.NOT_SUPPORTED_YET.with("a histogram with AUTO UPDATE or USING DATA");
+    }
+    tokens.acceptAll("MANUAL", "UPDATE");
+    return new SessionCommand.Histograms(columns, (int) buckets);
   }
 
   private SessionCommand flashback() {

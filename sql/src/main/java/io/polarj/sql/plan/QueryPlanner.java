@@ -1,6 +1,7 @@
 package io.polarj.sql.plan;
 
 import com.google.common.base.Suppliers;
+import io.polarj.sql.batch.BatchNode;
 import io.polarj.sql.bind.rel.JsonTableRel;
 import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.Materialized;
@@ -47,6 +48,7 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -261,6 +263,9 @@ public final class QueryPlanner extends LevelPlanner {
     double cost = 0;
     for (RelNode input : setOp.getInputs()) {
       Planned planned = plan(input, Request.of(needs));
+      if (!setOp.all && Double.isInfinite(request.rowsRead())) {
+        planned = withoutDuplicates(input, setOp, planned);
+      }
       inputs.add(planned.node());
       rows += planned.rows();
       cost += planned.cost();
@@ -280,6 +285,23 @@ public final class QueryPlanner extends LevelPlanner {
         };
     return new Planned(
         new SetOperationNode(kind, setOp.all, inputs, fields, orders), rows, cost, false);
+  }
+
+  /** Batches remove the duplicates of a large arm much faster than the set operation does. */
+  private Planned withoutDuplicates(RelNode arm, SetOp setOp, Planned all) {
+    if (arm instanceof SetOp
+        || SharedRows.returnsGroups(arm)
+        || !BatchChoice.isWorthBatches(all, context())
+        || !LogicalRewrites.comparesAlike(arm, setOp)
+        || !Subtree.allowsChoice(arm)) {
+      return all;
+    }
+    ImmutableBitSet fields = ImmutableBitSet.range(width(arm));
+    Planned distinct =
+        plan(
+            LogicalAggregate.create(arm, List.of(), fields, null, List.of()),
+            Request.of(RequiredFields.evaluated(fields)));
+    return distinct.node() instanceof BatchNode ? distinct : all;
   }
 
   private Planned values(Values values) {

@@ -59,6 +59,11 @@ final class ReportShapesTest {
           1; Y SELECT COUNT(*), SUM(c.t) FROM y a JOIN y b USING (cust) JOIN y c USING (cust); Y SELECT COUNT(*), SUM(t) FROM y
           1; SELECT yr, mon, SUM(amount), AVG(amount), COUNT(*) J GROUP BY yr, mon WITH ROLLUP; SELECT yr, mon, SUM(t), SUM(t) / SUM(n), SUM(n) FROM (SELECT yr, mon, SUM(amount) t, COUNT(*) n J GROUP BY 1, 2) g GROUP BY yr, mon WITH ROLLUP
           1; SELECT GROUP_CONCAT(s.id ORDER BY s.id) J WHERE yr = 2024 AND amount > 99.5; SELECT GROUP_CONCAT(id ORDER BY id) FROM sale WHERE day DIV 365 = 9 AND amount > 99.5
+          1; SELECT STDDEV(amount), SUM(amount * 1e-1) J WHERE yr = 2024; SELECT STDDEV(amount), SUM(amount * 1e-1) FROM cal STRAIGHT_JOIN sale s ON cal.id = s.day WHERE yr = 2024
+          1; SELECT MAX(t) FROM (SELECT SUM(amount) OVER (PARTITION BY cust) t FROM sale WHERE amount > 90) w; SELECT MAX(t) FROM (SELECT SUM(amount) t FROM sale WHERE amount > 90 GROUP BY cust) g
+          1; SELECT s.id J WHERE yr = 2024 ORDER BY amount; SELECT id FROM sale WHERE day DIV 365 = 9
+          1; WITH w AS (SELECT cust, RANK() OVER (ORDER BY SUM(amount), cust) r FROM sale GROUP BY cust) SELECT COUNT(*) FROM w a JOIN w b ON b.r = a.r + 1; SELECT COUNT(DISTINCT cust) - 1 FROM sale
+          1; SELECT COUNT(*) FROM (SELECT 'a' k, cust J GROUP BY cust UNION ALL SELECT 'b', day J GROUP BY day) u WHERE k = 'b'; SELECT COUNT(DISTINCT day) FROM sale
           2; SELECT cust J WHERE yr = 2024 AND mon = 1 INTERSECT SELECT cust J WHERE yr = 2025; SELECT cust J GROUP BY cust HAVING MAX(yr = 2024 AND mon = 1) AND MAX(yr = 2025)
           1; SELECT SUM(amount) J WHERE yr = 2024 AND (amount > 99 OR cust IN (SELECT id FROM cust WHERE region = 3)); SELECT SUM(amount) J WHERE yr = 2024 AND (amount > 99 OR cust % 50 = 3)
           2; SELECT yr, SUM(amount) FROM (SELECT day, amount FROM sale UNION ALL SELECT day, -amount FROM sale WHERE id % 4 = 0) s JOIN cal ON cal.id = s.day GROUP BY yr; SELECT yr, SUM(amount) J WHERE s.id % 4 > 0 GROUP BY yr
@@ -82,6 +87,40 @@ final class ReportShapesTest {
     long before = examined();
     db.run("SELECT id, (SELECT SUM(amount) FROM sale s WHERE s.cust = c.id) FROM cust c");
     assertThat(examined() - before).isLessThan(4L * SALES);
+  }
+
+  @Test
+  void theArmsOfASetOperationLoseTheirDuplicatesOnBatches() {
+    assertThat(
+            db.query(
+                expanded(
+                    "EXPLAIN FORMAT=TREE SELECT cust J WHERE yr = 2024 EXCEPT SELECT cust J WHERE yr = 2025")))
+        .containsSubsequence(
+            "EXCEPT", "Distinct", "Column scan on sale", "Distinct", "Column scan on sale");
+  }
+
+  /** The sales use a quarter of the calendar, and have 8,000 rows in each of their years. */
+  @Test
+  void aJoinWithPartOfACalendarIsEstimatedFromTheReferencedDays() {
+    assertThat(estimatedJoinRows(2024)).isBetween(4000.0, 16_000.0);
+    assertThat(estimatedJoinRows(2016)).isLessThan(500);
+  }
+
+  private double estimatedJoinRows(int year) {
+    String plan =
+        new SqlFixture(engine)
+            .query(expanded("EXPLAIN FORMAT=TREE SELECT SUM(amount) J WHERE yr = " + year));
+    return Double.parseDouble(plan.replaceFirst("(?s).*?join[^\\n]*?rows=([0-9.e+]+).*", "$1"));
+  }
+
+  @Test
+  void aConditionOnAKeyPassesHaving() {
+    long before = examined();
+    assertThat(
+            db.query(
+                "SELECT t FROM (SELECT id, SUM(amount) t FROM sale GROUP BY id HAVING t > 1) g WHERE id = 7"))
+        .isEqualTo("2.17");
+    assertThat(examined() - before).isLessThan(1000);
   }
 
   private static String expanded(String query) {

@@ -56,6 +56,18 @@ class AccountsTest {
     root.close();
   }
 
+  @Test
+  void histogramsNeedSelectAndInsertAndShowOnlyPermittedColumns() throws IOException {
+    assertThat(app.query("ANALYZE TABLE staff UPDATE HISTOGRAM ON pay").error()).isEqualTo(1142);
+    root.run("ANALYZE TABLE staff UPDATE HISTOGRAM ON pay");
+    String shown = "SELECT COUNT(*) FROM information_schema.COLUMN_STATISTICS";
+    assertThat(app.run(shown).values()).containsExactly("0");
+    root.run("GRANT SELECT, INSERT ON staff TO app");
+    assertThat(app.run(shown).values()).containsExactly("1");
+    app.run("ANALYZE TABLE staff DROP HISTOGRAM ON pay");
+    assertThat(root.run(shown).values()).containsExactly("0");
+  }
+
   /** Returns CURRENT_USER(), or the error code. */
   private static String logIn(String user, String password, String options) {
     try (var connection =

@@ -31,7 +31,7 @@ public final class SharedRows extends SingleRel {
   /** Whether the query returns the groups of an aggregation, which cost more than reading them. */
   public static boolean returnsGroups(RelNode query) {
     return query instanceof Aggregate
-        || ((query instanceof Project || query instanceof Filter)
+        || ((query instanceof Project || query instanceof Filter || query instanceof WindowRel)
             && returnsGroups(query.getInput(0)));
   }
 
@@ -52,6 +52,9 @@ public final class SharedRows extends SingleRel {
       case Project project ->
           project.getProjects().get(field) instanceof RexInputRef input
               && isGroupField(project.getInput(), input.getIndex());
+      case WindowRel window ->
+          window.partition().stream().anyMatch(key -> key.getFieldIndex() == field)
+              && isGroupField(window.getInput(), field);
       default -> isGroupField(rel.getInput(0), field);
     };
   }

@@ -56,6 +56,7 @@ public final class InformationSchema {
     DigestViews.tables().forEach(this::add);
     TimeZoneViews.tables().forEach(this::add);
     LockViews.tables().forEach(this::add);
+    add(HistogramView.table());
     add(new LsmViews(engine).table());
     add(new FlashbackViews(engine).table());
     new TablespaceRows(engine).tables().forEach(this::add);

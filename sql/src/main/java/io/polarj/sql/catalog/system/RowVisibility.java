@@ -78,7 +78,12 @@ final class RowVisibility {
     Resource object =
         Resource.table(schema, Objects.toString(text(row, "VIEW_NAME", "TABLE_NAME"), ""));
     return privileges.sees(
-        Set.of("COLUMNS", "COLUMNS_EXTENSIONS", "KEY_COLUMN_USAGE", "ST_GEOMETRY_COLUMNS")
+        Set.of(
+                    "COLUMNS",
+                    "COLUMNS_EXTENSIONS",
+                    "COLUMN_STATISTICS",
+                    "KEY_COLUMN_USAGE",
+                    "ST_GEOMETRY_COLUMNS")
                 .contains(table.name())
             ? object.withColumn(text(row, "COLUMN_NAME"))
             : object);

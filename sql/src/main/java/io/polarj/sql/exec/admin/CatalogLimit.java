@@ -5,6 +5,7 @@ import io.polarj.sql.metadata.variable.MemoryVariables;
 import io.polarj.sql.parse.ast.AccountCommand;
 import io.polarj.sql.parse.ast.PartitionAction;
 import io.polarj.sql.parse.ast.ProgramDdl;
+import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.ViewCommand;
 import io.polarj.sql.session.Session;
@@ -43,6 +44,8 @@ public final class CatalogLimit {
       case AccountCommand.SetDefaultRole set ->
           set.roles().allExcept() || !set.roles().names().isEmpty();
       case ProgramDdl.AlterEvent alter -> alter.body() != null || alter.options().comment() != null;
+      case SessionCommand.Maintain maintain ->
+          maintain.histograms() != null && !maintain.histograms().drops();
       case Statement.CreateDatabase _,
           Statement.CreateIndex _,
           ViewCommand.Define _,

@@ -28,6 +28,9 @@ public final class SessionStatements {
     CommandValues values = new CommandValues(engine, session, parameters);
     switch (command) {
       case SessionCommand.Diagnostics show -> diagnostics(show).send(sink);
+      case SessionCommand.Maintain maintain when maintain.histograms() != null ->
+          new HistogramStatement(engine, session, maintain.histograms())
+              .run(maintain.tables(), sink);
       case SessionCommand.Maintain maintain ->
           new TableMaintenance(session, engine.engine(), engine.views()).run(maintain, sink);
       case SessionCommand.Checksum checksum ->

@@ -17,6 +17,7 @@ import io.polarj.sql.context.Store;
 import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.program.TableTriggers;
+import io.polarj.sql.metadata.statistics.TableHistograms;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.AlterMethod;
@@ -272,7 +273,8 @@ public final class DdlExecutor {
             ? system.withOptions(
                 TableOptions.withCollation(
                     Map.of(), TableOptions.collation(system, engine.catalog())))
-            : TableTriggers.NONE.attachTo(CellGrids.assigned(existing(create.like())));
+            : TableHistograms.NONE.attachTo(
+                TableTriggers.NONE.attachTo(CellGrids.assigned(existing(create.like()))));
     String schema = schema(create.name());
     Store store = Store.declared(create.temporary());
     if (!absent(store, schema, create.name().name(), create.ifNotExists())) {

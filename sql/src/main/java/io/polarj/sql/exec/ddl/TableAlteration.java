@@ -8,6 +8,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.ddl.ColumnAlteration.Column;
+import io.polarj.sql.metadata.statistics.TableHistograms;
 import io.polarj.sql.parse.ast.Statement.AlterAction;
 import io.polarj.sql.parse.ast.Statement.CreateTable;
 import io.polarj.sql.parse.ast.TableName;
@@ -76,7 +77,9 @@ final class TableAlteration {
 
   /** The validated new definition. */
   ColumnMapping result(StorageOptions storage) {
-    TableDef table = storage.altered(old, withCheckedDefaults(definition()), writtenOptions);
+    TableDef table =
+        withValidHistograms(
+            storage.altered(old, withCheckedDefaults(definition()), writtenOptions));
     requireNoNullInPrimaryKey(table);
     List<Integer> sources = new ArrayList<>(columns.stream().map(Column::source).toList());
     table.columns().stream()
@@ -85,6 +88,24 @@ final class TableAlteration {
     ColumnMapping mapping = ColumnMapping.of(old, table, sources, session);
     return mapping.withIndexes(
         table.indexes().stream().map(index -> withExistingId(index, mapping)).toList());
+  }
+
+  /** As in MySQL, a column loses its histogram if it is renamed, redefined or made unique. */
+  private TableDef withValidHistograms(TableDef table) {
+    return TableHistograms.of(old)
+        .without(name -> {
+          int ordinal = table.column(name);
+          return ordinal < 0
+              || columns.get(ordinal).source() != old.column(name)
+              || columns.get(ordinal).clause() instanceof AlterAction.PutColumn
+              || !table
+                  .columns()
+                  .get(ordinal)
+                  .type()
+                  .equals(old.columns().get(old.column(name)).type())
+              || TableHistograms.isUnique(table, ordinal);
+        })
+        .attachTo(table);
   }
 
   private TableDef definition() {

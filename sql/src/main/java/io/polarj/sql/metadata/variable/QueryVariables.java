@@ -36,8 +36,18 @@ public final class QueryVariables {
           .newName()
           .inPlanKey();
 
+  /** The size of the sample from which one statement builds its histograms. */
+  public static final SystemVariable<Long> HISTOGRAM_MEMORY =
+      implemented(
+              "histogram_generation_max_mem_size",
+              BOTH,
+              VariableTypes.atLeast(1_000_000),
+              20_000_000L)
+          .restricted()
+          .newName();
+
   static final List<SystemVariable<?>> ALL =
-      List.of(WORK_MEMORY, PARALLEL_DEGREE, BATCH_EXECUTION, AS_OF_TIMESTAMP);
+      List.of(HISTOGRAM_MEMORY, WORK_MEMORY, PARALLEL_DEGREE, BATCH_EXECUTION, AS_OF_TIMESTAMP);
 
   private QueryVariables() {}
 }

@@ -48,11 +48,26 @@ public sealed interface SessionCommand extends Statement.Command {
   record Flush(Set<FlushOption> options, List<TableName> tables, boolean withReadLock)
       implements SessionCommand {}
 
-  /** {@code partitions} is null unless the statement is an ALTER TABLE. */
-  record Maintain(Maintenance operation, List<TableName> tables, Partitions partitions)
+  /**
+   * {@code partitions} is null unless the statement is an ALTER TABLE, and {@code histograms}
+   * unless it changes some.
+   */
+  record Maintain(
+      Maintenance operation, List<TableName> tables, Partitions partitions, Histograms histograms)
       implements SessionCommand {
+    public Maintain(Maintenance operation, List<TableName> tables, Partitions partitions) {
+      this(operation, tables, partitions, null);
+    }
+
     public Maintain(Maintenance operation, List<TableName> tables) {
       this(operation, tables, null);
+    }
+  }
+
+  /** UPDATE HISTOGRAM, or DROP HISTOGRAM if there are no buckets. */
+  record Histograms(List<String> columns, int buckets) {
+    public boolean drops() {
+      return buckets == 0;
     }
   }
 

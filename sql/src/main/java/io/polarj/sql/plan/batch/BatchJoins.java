@@ -75,8 +75,12 @@ final class BatchJoins {
     }
     List<RexNode> subQueries =
         graph.conditions().stream().filter(c -> !LogicalRewrites.plain(c)).toList();
-    return planner.withSubQueries(
-        join, planner.filtered(partials.getFirst().rows, plain(graph.afterJoin())), subQueries);
+    List<RexNode> last = plain(graph.afterJoin());
+    Candidate rows =
+        planner.filtered(
+            partials.getFirst().rows, last.stream().filter(c -> !planner.isConstant(c)).toList());
+    List<RexNode> constants = last.stream().filter(planner::isConstant).toList();
+    return planner.onlyIf(constants, planner.withSubQueries(join, rows, subQueries));
   }
 
   private static List<RexNode> plain(List<RexNode> conditions) {
@@ -169,7 +173,7 @@ final class BatchJoins {
             ? 1 / Math.max(1, Math.min(rows, left.rows().rows()))
             : Conditions.selectivity(shared);
     return rows
-        * new JoinEstimates(planner.level().context(), graph.inputs(), graph.equalColumns())
+        * new JoinEstimates(planner.level().compilation(), planner.level().context(), graph)
             .selectivity(shared, left.fields(), input)
             .orElse(guess);
   }

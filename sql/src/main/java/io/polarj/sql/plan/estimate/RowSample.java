@@ -1,6 +1,5 @@
 package io.polarj.sql.plan.estimate;
 
-import io.polarj.engine.api.Row;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Expr;
@@ -13,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
@@ -23,9 +23,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Evaluates conditions on the stored sample of a table's rows, with the first execution's
- * parameters. Only small conditions made of cheap operators are evaluated. A condition that raises
- * an error counts as untestable, and the execution reports it. One thread, one statement.
+ * Evaluates conditions on a sample of a table's rows, with the first execution's parameters. Only
+ * small conditions made of cheap operators are evaluated. A condition that raises an error counts
+ * as untestable, and the execution reports it. One thread, one statement.
  */
 final class RowSample {
   private static final int MAX_NODES = 256;
@@ -73,11 +73,12 @@ final class RowSample {
           "LENGTH");
 
   private final PlanContext context;
-  private final List<Row> rows;
+  private final List<IntFunction<Object>> rows;
   private final int columns;
   private final IdentityHashMap<RexNode, Optional<BitSet>> matches = new IdentityHashMap<>();
 
-  RowSample(PlanContext context, List<Row> rows, int columns) {
+  /** Each row returns its value of a column. */
+  RowSample(PlanContext context, List<IntFunction<Object>> rows, int columns) {
     this.context = context;
     this.rows = rows;
     this.columns = columns;
@@ -85,10 +86,6 @@ final class RowSample {
 
   int size() {
     return rows.size();
-  }
-
-  Optional<Row> middleRow() {
-    return rows.isEmpty() ? Optional.empty() : Optional.of(rows.get(rows.size() / 2));
   }
 
   /** The sample rows that match a condition on the table at {@code offset}, if it can be tested. */
@@ -132,7 +129,7 @@ final class RowSample {
     Object[] values = new Object[offset + columns];
     for (int i = 0; i < rows.size(); i++) {
       for (int field : fields) {
-        values[field] = rows.get(i).get(field - offset);
+        values[field] = rows.get(i).apply(field - offset);
       }
       try {
         matching.set(i, condition.holds(values, evaluation));

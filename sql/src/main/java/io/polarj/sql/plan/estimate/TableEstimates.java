@@ -7,16 +7,21 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableStatistics;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.sql.metadata.statistics.TableHistograms;
 import io.polarj.sql.plan.analysis.Conditions;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.IntFunction;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -32,12 +37,22 @@ public final class TableEstimates {
   /** Fewer matching sample rows are too noisy to extrapolate. */
   private static final int SIGNIFICANT_MATCHES = 3;
 
+  /** A join with a smaller table is cheap in any order. */
+  private static final double MIN_REFERENCING_ROWS = 20_000;
+
+  private static final int MAX_LOOKUPS = 256;
+
   private record Part(long index, int columns) {}
+
+  private record Referenced(TableEstimates by, int column, List<RexNode> conditions) {}
 
   private final PlanContext context;
   private final Table table;
   private final Map<Part, Double> rowsPerKey = new HashMap<>();
   private final TableStatistics stored;
+  private final Map<Integer, Optional<HistogramEstimates>> histograms = new HashMap<>(0);
+  private final Map<Referenced, Double> skews = new HashMap<>(0);
+  private List<Row> sampleRows;
   private RowSample loadedSample;
   private double rows = -1;
 
@@ -104,10 +119,55 @@ public final class TableEstimates {
   }
 
   /**
-   * The fraction of rows that satisfy all conditions. Those that the sample can test are tested
-   * together, which accounts for correlated columns and for the two bounds of a range.
+   * The fraction of rows that satisfy all conditions. A histogram is more precise than the sample,
+   * but only the sample shows how columns are correlated.
    */
   public double selectivity(List<RexNode> conditions, int offset, Compilation compilation) {
+    double ofSample = sampled(conditions, offset, compilation);
+    if (TableHistograms.of(table.def()).all().isEmpty()) {
+      return ofSample;
+    }
+    Map<HistogramEstimates, List<RexNode>> byHistogram = new LinkedHashMap<>();
+    List<RexNode> others = new ArrayList<>();
+    for (RexNode condition : conditions) {
+      histogram(compilation.references(condition).fields(), offset)
+          .filter(histogram -> histogram.canTest(condition, offset, compilation))
+          .map(histogram -> byHistogram.computeIfAbsent(histogram, _ -> new ArrayList<>()))
+          .orElse(others)
+          .add(condition);
+    }
+    boolean severalColumns = byHistogram.size() > 1 || !others.isEmpty();
+    if (byHistogram.isEmpty()
+        || (severalColumns && ofSample * sample().size() >= SIGNIFICANT_MATCHES)) {
+      return ofSample;
+    }
+    double share = sampled(others, offset, compilation);
+    for (var entry : byHistogram.entrySet()) {
+      share *= entry.getKey().selectivity(entry.getValue(), offset, compilation);
+    }
+    return Math.clamp(share, 1 / rows(), 1);
+  }
+
+  /** The usable histogram of the fields, if they are one column of this table. */
+  private Optional<HistogramEstimates> histogram(ImmutableBitSet fields, int offset) {
+    List<ColumnDef> columns = table.def().columns();
+    int column = fields.cardinality() == 1 ? fields.nth(0) - offset : -1;
+    return column < 0 || column >= columns.size()
+        ? Optional.empty()
+        : histograms.computeIfAbsent(
+            column,
+            _ ->
+                Optional.ofNullable(
+                        TableHistograms.of(table.def()).find(columns.get(column).name()))
+                    .filter(HistogramEstimates::isUsable)
+                    .map(histogram -> new HistogramEstimates(context, histogram, columns.size())));
+  }
+
+  /**
+   * The conditions that the sample can test are tested together, which accounts for correlated
+   * columns and for the two bounds of a range.
+   */
+  private double sampled(List<RexNode> conditions, int offset, Compilation compilation) {
     if (!analyzed() || conditions.isEmpty()) {
       return Conditions.selectivity(conditions);
     }
@@ -140,16 +200,99 @@ public final class TableEstimates {
             * (averages ? fraction(matches, OptionalDouble.of(tested)) : fraction(matches, tested));
   }
 
+  private List<Row> sampleRows() {
+    if (sampleRows == null) {
+      sampleRows = context.sample(table);
+    }
+    return sampleRows;
+  }
+
   private RowSample sample() {
     if (loadedSample == null) {
-      loadedSample = new RowSample(context, context.sample(table), table.def().columns().size());
+      loadedSample =
+          new RowSample(
+              context,
+              sampleRows().stream().<IntFunction<Object>>map(row -> row::get).toList(),
+              table.def().columns().size());
     }
     return loadedSample;
   }
 
   /** One row of the stored sample, if there is one. */
   public Optional<Row> sampleRow() {
-    return analyzed() ? sample().middleRow() : Optional.empty();
+    return analyzed() && !sampleRows().isEmpty()
+        ? Optional.of(sampleRows().get(sampleRows().size() / 2))
+        : Optional.empty();
+  }
+
+  /**
+   * How much more often the rows that a column of another table references satisfy the conditions
+   * than all rows of this table do. Sales, for example, reference only a few years of a calendar.
+   * The column has the integers of this table's primary key.
+   */
+  public double skewOfReferenced(
+      TableEstimates other,
+      int column,
+      List<RexNode> conditions,
+      int offset,
+      Compilation compilation) {
+    double usedShare = other.distinct(ImmutableBitSet.of(column)).orElse(rows()) / rows();
+    if (usedShare > 0.5
+        || other.rows() < Math.max(rows(), MIN_REFERENCING_ROWS)
+        || other.sampleRows().isEmpty()) {
+      return 1;
+    }
+    return skews.computeIfAbsent(
+        new Referenced(other, column, conditions),
+        _ -> {
+          double ofAll = selectivity(conditions, offset, compilation);
+          double ifAllAreReferenced = Math.min(1, ofAll / usedShare);
+          if (ifAllAreReferenced * MAX_LOOKUPS < 1) {
+            return ifAllAreReferenced / ofAll;
+          }
+          RowSample referenced =
+              referencedRows(
+                  other.sampleRows(), column, compilation.fields(conditions).shift(-offset));
+          BitSet matching = new BitSet();
+          matching.set(0, referenced.size());
+          for (RexNode condition : conditions) {
+            Optional<BitSet> own = referenced.matches(condition, offset, compilation);
+            if (own.isEmpty()) {
+              return 1.0;
+            }
+            matching.and(own.get());
+          }
+          return Math.min(ifAllAreReferenced, (matching.cardinality() + 0.5) / referenced.size())
+              / ofAll;
+        });
+  }
+
+  /** These columns of the rows that evenly spaced rows of another table's sample reference. */
+  private RowSample referencedRows(List<Row> referencing, int column, ImmutableBitSet columns) {
+    List<IntFunction<Object>> found = new ArrayList<>();
+    int width = table.def().columns().size();
+    Transaction sampling = context.beginSampling();
+    try {
+      for (int i = 0; i < referencing.size(); i += Math.ceilDiv(referencing.size(), MAX_LOOKUPS)) {
+        Object key = referencing.get(i).get(column);
+        Row row =
+            key == null
+                ? null
+                : table.get(
+                    sampling,
+                    table.def().primary(),
+                    new Object[] {key},
+                    ReadMode.SNAPSHOT.deferringLongValues());
+        if (row != null) {
+          Object[] values = new Object[width];
+          columns.forEachInt(each -> values[each] = row.get(each));
+          found.add(each -> values[each]);
+        }
+      }
+    } finally {
+      sampling.commit();
+    }
+    return new RowSample(context, found, width);
   }
 
   /** If the sample can easily miss a value of average frequency, few matches keep that average. */

@@ -164,6 +164,11 @@ public final class JoinGraph {
     return implied;
   }
 
+  /** The position of the input that has the field. */
+  int inputOf(int field) {
+    return inputsOf(ImmutableBitSet.of(field)).nth(0);
+  }
+
   private ImmutableBitSet inputsOf(ImmutableBitSet fields) {
     ImmutableBitSet.Builder found = ImmutableBitSet.builder();
     for (int i = 0; i < inputs.size(); i++) {

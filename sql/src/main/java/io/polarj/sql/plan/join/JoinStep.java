@@ -215,7 +215,7 @@ final class JoinStep {
     JoinGraph graph = joins.graph();
     Planned own = own();
     OptionalDouble selectivity =
-        new JoinEstimates(planner.context(), graph.inputs(), graph.equalColumns())
+        new JoinEstimates(planner.compilation(), planner.context(), graph)
             .selectivity(shared, known, input);
     if (selectivity.isPresent()) {
       return own.rows() * selectivity.getAsDouble();

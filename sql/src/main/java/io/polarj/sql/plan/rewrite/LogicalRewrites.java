@@ -8,6 +8,7 @@ import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
@@ -60,6 +61,7 @@ public final class LogicalRewrites {
       List.of(
           new BelowProject(),
           new BelowAggregate(),
+          new FilterBelowHaving(),
           new BelowSort(),
           new FilterBelowMaterialized(),
           new FilterBelowSharedRows(),
@@ -183,6 +185,15 @@ public final class LogicalRewrites {
   public static boolean plain(RexNode node) {
     References references = References.of(node, Set.of());
     return references.movable() && !references.hasSubQuery();
+  }
+
+  /** Whether an input of a set operation has the same equal values as its result. */
+  public static boolean comparesAlike(RelNode input, SetOp operation) {
+    return BelowSetOperation.alike(input, operation)
+        && IntStream.range(0, input.getRowType().getFieldCount())
+            .allMatch(i ->
+                BelowSetOperation.type(input, i).scale()
+                    == BelowSetOperation.type(operation, i).scale());
   }
 
   /** Only below a sort without LIMIT. */
