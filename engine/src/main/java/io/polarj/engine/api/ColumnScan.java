@@ -44,6 +44,13 @@ public interface ColumnScan {
     /** Throws {@code NotSupported} if the values are too long, or a number has no 64-bit form. */
     Rows read(Pruning pruning, Memory memory);
 
+    /**
+     * Whether {@link #read} has refused these columns, and no row of the part has changed since.
+     */
+    default boolean wasRefused() {
+      return false;
+    }
+
     /** Reads without counting the memory. */
     default Rows read(Pruning pruning) {
       return read(pruning, Memory.UNCOUNTED);

@@ -64,6 +64,11 @@ final class PackScan implements ColumnScan {
     }
 
     @Override
+    public boolean wasRefused() {
+      return range != null && reader.wasRefused(range);
+    }
+
+    @Override
     public RowCursor rows() {
       return reader.cursor(bounds);
     }

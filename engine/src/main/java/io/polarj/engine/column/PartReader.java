@@ -4,6 +4,7 @@ import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.ColumnValues;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.error.EngineException;
 import io.polarj.platform.Invariant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +61,21 @@ final class PartReader {
     return miss(decoded.rows(), decoded.build());
   }
 
+  boolean wasRefused(WatchedRange range) {
+    return range.wasRefused(columns);
+  }
+
   ColumnScan.Rows read(WatchedRange range, ColumnScan.Pruning pruning, CountedArrays arrays) {
+    try {
+      return readCached(range, pruning, arrays);
+    } catch (EngineException.NotSupported e) {
+      range.refused(columns);
+      throw e;
+    }
+  }
+
+  private ColumnScan.Rows readCached(
+      WatchedRange range, ColumnScan.Pruning pruning, CountedArrays arrays) {
     WatchedRange.Contents contents = range.contentsFor(rows);
     if (contents == null) {
       return replace(range, arrays);

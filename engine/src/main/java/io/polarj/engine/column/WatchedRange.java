@@ -73,6 +73,10 @@ final class WatchedRange extends Resident {
   private long oldestSnapshot = Long.MAX_VALUE;
 
   private @Nullable Pack pack;
+
+  /** The columns of the latest scan that could not be decoded, until a row changes. */
+  private int @Nullable [] refusedColumns;
+
   private long lookups;
   private boolean ended;
 
@@ -94,6 +98,7 @@ final class WatchedRange extends Resident {
     if (ended) {
       return true;
     }
+    refusedColumns = null;
     long[] earlier = changes.get(key);
     if (earlier == null) {
       changes.put(key, new long[] {writer});
@@ -179,6 +184,14 @@ final class WatchedRange extends Resident {
           }
           return removes;
         });
+  }
+
+  synchronized void refused(int[] columns) {
+    refusedColumns = columns;
+  }
+
+  synchronized boolean wasRefused(int[] columns) {
+    return Arrays.equals(refusedColumns, columns);
   }
 
   synchronized @Nullable Pack pack() {

@@ -58,7 +58,9 @@ final class StoredPart implements BatchSource {
 
   @Override
   public @Nullable Batch next(Worker worker) {
-    if (batches == null) {
+    if (batches == null && part.wasRefused()) {
+      batches = byRows(part.rows());
+    } else if (batches == null) {
       Allocation columns = worker.execution().memory().allocateBuffer();
       memory = columns;
       try {

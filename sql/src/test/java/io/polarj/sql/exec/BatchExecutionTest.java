@@ -227,6 +227,20 @@ class BatchExecutionTest {
     assertThat(client.status("Polarj_batch_fallbacks")).isZero();
   }
 
+  @Test
+  void aPartThatHasNoColumnFormIsTriedAgainOnlyAfterAChange() throws SQLException {
+    client.run("CREATE TABLE token (id INT PRIMARY KEY, v DECIMAL(38, 18))");
+    client.run("INSERT INTO token VALUES (1, 0.5), (2, 10)");
+    client.run("SET polarj_batch_execution = FORCED");
+    for (int i = 0; i < 3; i++) {
+      assertThat(client.rows("SELECT SUM(v) = 10.5 FROM token")).containsExactly("1");
+    }
+    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(1);
+    client.run("UPDATE token SET v = 20 WHERE id = 2");
+    assertThat(client.rows("SELECT SUM(v) = 20.5 FROM token")).containsExactly("1");
+    assertThat(client.status("Polarj_batch_fallbacks")).isEqualTo(2);
+  }
+
   private long peakBytes() throws SQLException {
     String sql =
         "SELECT MAX_CONTROLLED_MEMORY FROM performance_schema.threads WHERE PROCESSLIST_ID = CONNECTION_ID()";

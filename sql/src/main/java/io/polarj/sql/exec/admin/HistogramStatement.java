@@ -21,6 +21,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -85,6 +86,7 @@ final class HistogramStatement {
       report(full, Message.error(obstacle));
       return;
     }
+    Objects.requireNonNull(table);
     session.writes().requireAllowed();
     if (request.drops()) {
       change(table, this::drop);
@@ -99,7 +101,7 @@ final class HistogramStatement {
   }
 
   private @Nullable String obstacle(TableName name, @Nullable TableDef table) {
-    if (table != null && Store.of(table) == Store.declared(/* temporary= */ true)) {
+    if (table != null && Store.of(table) == Store.SESSION) {
       return "Cannot create histogram statistics for a temporary table.";
     } else if (sql.views().find(name, session) != null) {
       return "Cannot create histogram statistics for a view.";
