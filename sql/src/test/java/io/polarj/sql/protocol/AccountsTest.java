@@ -62,7 +62,11 @@ class AccountsTest {
     root.run("ANALYZE TABLE staff UPDATE HISTOGRAM ON pay");
     String shown = "SELECT COUNT(*) FROM information_schema.COLUMN_STATISTICS";
     assertThat(app.run(shown).values()).containsExactly("0");
-    root.run("GRANT SELECT, INSERT ON staff TO app");
+    root.run("GRANT INSERT ON staff TO app");
+    assertThat(app.run(shown).values()).containsExactly("0");
+    root.run("GRANT SELECT (pay) ON staff TO app");
+    assertThat(app.run(shown).values()).containsExactly("1");
+    root.run("GRANT SELECT ON staff TO app");
     assertThat(app.run(shown).values()).containsExactly("1");
     app.run("ANALYZE TABLE staff DROP HISTOGRAM ON pay");
     assertThat(root.run(shown).values()).containsExactly("0");

@@ -52,6 +52,11 @@ final class RowVisibility {
       case "CHECK_CONSTRAINTS" -> true; // has no table name, so its producer filters
       case "SCHEMATA", "SCHEMATA_EXTENSIONS" ->
           privileges.seesDatabaseName(text(row, "SCHEMA_NAME"));
+      case "COLUMN_STATISTICS" -> // has values of the column
+          privileges.allows(
+              Privilege.SELECT,
+              Resource.table(text(row, "SCHEMA_NAME"), text(row, "TABLE_NAME"))
+                  .withColumn(text(row, "COLUMN_NAME")));
       case "TRIGGERS" ->
           privileges.allows(
               Privilege.TRIGGER,
@@ -78,12 +83,7 @@ final class RowVisibility {
     Resource object =
         Resource.table(schema, Objects.toString(text(row, "VIEW_NAME", "TABLE_NAME"), ""));
     return privileges.sees(
-        Set.of(
-                    "COLUMNS",
-                    "COLUMNS_EXTENSIONS",
-                    "COLUMN_STATISTICS",
-                    "KEY_COLUMN_USAGE",
-                    "ST_GEOMETRY_COLUMNS")
+        Set.of("COLUMNS", "COLUMNS_EXTENSIONS", "KEY_COLUMN_USAGE", "ST_GEOMETRY_COLUMNS")
                 .contains(table.name())
             ? object.withColumn(text(row, "COLUMN_NAME"))
             : object);
