@@ -2,9 +2,12 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.operator.subquery.AdaptiveSubQuery;
-import io.polarj.sql.operator.subquery.GroupLookup;
+import io.polarj.sql.operator.subquery.KeyedRows;
+import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.batch.FloatingSums;
 import io.polarj.sql.plan.estimate.Compilation;
@@ -12,9 +15,12 @@ import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.join.GroupedSubQuery;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,14 +53,16 @@ final class ScalarPlanner {
     if (!FloatingSums.agree(grouped.groups(), perRow.node(), once.node())) {
       return run;
     }
-    Expr lookup = lookup(grouped, once, run);
     if (perRow.cost() >= once.cost()) {
       context.explain(subQuery, null, once);
-      return lookup;
+      return lookup(grouped, once, grouped.mayRaise() ? perKey(grouped, perRow, run) : run);
     }
     context.explain(subQuery, perRow, once);
     return new AdaptiveSubQuery(
-        run, lookup, context.newSlot(), once.cost() * MembershipPlanner.PROBE_BUDGET);
+        run,
+        lookup(grouped, once, run),
+        context.newSlot(),
+        once.cost() * MembershipPlanner.PROBE_BUDGET);
   }
 
   /** The groups come from more rows, and are computed before the statement could change any. */
@@ -67,17 +75,50 @@ final class ScalarPlanner {
                     && context.locking().resolve(scan).lock() != LockMode.NONE);
   }
 
-  private Expr lookup(GroupedSubQuery grouped, Planned groups, Expr perRow) {
-    Compilation compilation = new Compilation(context, subQueries.outer());
+  /** {@code otherwise} takes over if a group warns or fails, since no outer row may need it. */
+  private Expr lookup(GroupedSubQuery grouped, Planned groups, Expr otherwise) {
+    KeyedRows table = keyed(grouped, groups);
+    int width = grouped.groups().getRowType().getFieldCount();
+    return table.ifUsable(table.single(compile(grouped.value()), width), otherwise);
+  }
+
+  /** Hashes the rows once, and evaluates and aggregates those of a key when it is needed. */
+  private Expr perKey(GroupedSubQuery grouped, Planned perRow, Expr otherwise) {
+    GroupedSubQuery.PerKey form = grouped.perKey();
+    Planned rows = subQueries.plan(form.rows(), Double.POSITIVE_INFINITY);
+    if (!FloatingSums.agree(grouped.groups(), perRow.node(), rows.node())) {
+      return otherwise;
+    }
+    KeyedRows table = keyed(grouped, rows);
+    int variable = References.freeVariables(subQuery.rel).keySet().iterator().next();
+    PlanNode arguments = project(table.scan(variable), form.arguments());
+    PlanNode totals =
+        AggregatePlanner.aggregateNode(form.aggregate(), ImmutableBitSet.of(), arguments, 1);
+    Planned result = new Planned(project(totals, List.of(form.value())), 1, rows.cost(), false);
+    return table.ifUsable(subQueries.rows(subQuery.rel, result).scalar(), otherwise);
+  }
+
+  private KeyedRows keyed(GroupedSubQuery grouped, Planned rows) {
     List<EqualityKey> keys = grouped.keys();
-    return new GroupLookup(
-        groups.node(),
+    return new KeyedRows(
+        rows.node(),
         context.newSlot(),
-        keys.stream().map(key -> key.compileLeft(compilation)).toArray(Expr[]::new),
-        keys.stream().map(key -> key.compileRight(compilation)).toArray(Expr[]::new),
-        keys.stream().map(EqualityKey::order).toArray(ValueOrder[]::new),
-        grouped.groups().getRowType().getFieldCount(),
-        compilation.compile(grouped.value()),
-        perRow);
+        keys.stream().map(key -> key.compileLeft(compilation())).toArray(Expr[]::new),
+        keys.stream().map(key -> key.compileRight(compilation())).toArray(Expr[]::new),
+        keys.stream().map(EqualityKey::order).toArray(ValueOrder[]::new));
+  }
+
+  private PlanNode project(PlanNode input, List<RexNode> items) {
+    int[] computed = new int[items.size()];
+    Arrays.fill(computed, -1);
+    return new ProjectNode(input, computed, items.stream().map(this::compile).toArray(Expr[]::new));
+  }
+
+  private Expr compile(RexNode node) {
+    return compilation().compile(node);
+  }
+
+  private Compilation compilation() {
+    return new Compilation(context, subQueries.outer());
   }
 }

@@ -89,6 +89,32 @@ final class ReportShapesTest {
     assertThat(examined() - before).isLessThan(4L * SALES);
   }
 
+  /** Sale 5 belongs to customer 65, and sale 6 to customer 78. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          SUM(amount / (s.id - 5)); 60; 0
+          SUM(amount / (s.id - 5)); 70; 1
+          COUNT(DISTINCT 7 DIV (s.id - 5)) + AVG(day / (s.id - 6)) + COUNT(*); 80; 2
+          MAX(IF(s.id = 6, ~0, 0) + 1); 70; 0
+          """)
+  void aRowThatWarnsOrFailsCausesNoScanPerOuterRow(String aggregate, int customers, int warnings) {
+    long before = examined();
+    String rows =
+        db.query(
+            "SELECT id, (SELECT %s FROM sale s WHERE s.cust = c.id) FROM cust c WHERE id < %d ORDER BY id"
+                .formatted(aggregate, customers));
+    assertThat(db.query("SELECT @@warning_count")).isEqualTo("" + warnings);
+    assertThat(examined() - before).isLessThan(4L * SALES);
+    assertThat(rows)
+        .isEqualTo(
+            db.query(
+                "SELECT cust, %s FROM sale s WHERE cust < %d GROUP BY cust ORDER BY cust"
+                    .formatted(aggregate, customers)));
+  }
+
   @Test
   void theArmsOfASetOperationLoseTheirDuplicatesOnBatches() {
     assertThat(

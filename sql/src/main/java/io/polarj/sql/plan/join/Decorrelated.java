@@ -119,7 +119,7 @@ public record Decorrelated(RelNode rel, List<EqualityKey> keys, List<RexNode> re
   }
 
   /** Adds each field that an expression reads to a projection, and reads it from there. */
-  private static RexShuttle appendingTo(List<RexNode> fields) {
+  static RexShuttle appendingTo(List<RexNode> fields) {
     return new RexShuttle() {
       @Override
       public RexNode visitInputRef(RexInputRef field) {

@@ -8,8 +8,11 @@ import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Project;
@@ -35,10 +38,18 @@ import org.jspecify.annotations.Nullable;
  *     on its right
  * @param value the subquery's result, from a row of {@code groups} or else from a row of NULLs
  * @param mayRaise whether an argument or the result can warn or fail for some value
+ * @param perKey the same subquery in a form that evaluates nothing for other keys
  */
 @NullMarked
 public record GroupedSubQuery(
-    Aggregate groups, List<EqualityKey> keys, RexNode value, boolean mayRaise) {
+    Aggregate groups, List<EqualityKey> keys, RexNode value, boolean mayRaise, PerKey perKey) {
+  /**
+   * @param rows the keys, and then the fields that the {@code arguments} read
+   * @param arguments the input of {@code aggregate}, from one of the {@code rows}
+   * @param value the subquery's result, from the row of {@code aggregate}
+   */
+  public record PerKey(RelNode rows, List<RexNode> arguments, Aggregate aggregate, RexNode value) {}
+
   /** The aggregates whose result for no rows is NULL, or 0 for COUNT. */
   private static final Set<String> FUNCTIONS =
       Set.of(
@@ -78,7 +89,18 @@ public record GroupedSubQuery(
         Conditions.shift(withZeroCounts(result, aggregate), keys),
         !isQuiet(result)
             || !arguments.getProjects().stream().allMatch(GroupedSubQuery::isQuiet)
-            || aggregate.getAggCallList().stream().anyMatch(call -> convertsText(call, arguments)));
+            || aggregate.getAggCallList().stream().anyMatch(call -> convertsText(call, arguments)),
+        perKey(aggregate, arguments, keys, result));
+  }
+
+  private static PerKey perKey(Aggregate aggregate, Project arguments, int keys, RexNode result) {
+    List<RexNode> fields = new ArrayList<>();
+    List<RexNode> moved =
+        Decorrelated.appendingTo(fields).apply(arguments.getProjects()).stream()
+            .map(argument -> Conditions.shift(argument, keys))
+            .toList();
+    Decorrelated rows = Objects.requireNonNull(Decorrelated.of(arguments.getInput(), fields, true));
+    return new PerKey(rows.rel(), moved, aggregate, result);
   }
 
   private static String name(AggregateCall call) {
