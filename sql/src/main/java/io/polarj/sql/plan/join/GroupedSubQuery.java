@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 public record GroupedSubQuery(
     Aggregate groups, List<EqualityKey> keys, RexNode value, boolean mayRaise, PerKey perKey) {
   /**
+   * The subquery as its unevaluated rows, and the steps that remain for those of one key.
+   *
    * @param rows the keys, and then the fields that the {@code arguments} read
    * @param arguments the input of {@code aggregate}, from one of the {@code rows}
    * @param value the subquery's result, from the row of {@code aggregate}
