@@ -117,7 +117,10 @@ public final class BufferPool implements AutoCloseable {
     this.readAhead = new ReadAhead(this, loader, arena);
   }
 
-  /** The listener receives the LSN of each page read from storage, before the page can be used. */
+  /**
+   * The listener receives the LSN of each page read from storage, before the page can be used. On a
+   * primary, a damaged page counts as newer than any LSN.
+   */
   public void onRead(LongConsumer listener) {
     loader.readListener = listener;
   }

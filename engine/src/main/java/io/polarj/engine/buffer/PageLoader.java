@@ -149,6 +149,9 @@ final class PageLoader {
                 + e.getMessage(),
             e);
       }
+      if (recovers) {
+        readListener.accept(Long.MAX_VALUE);
+      }
       throw new EngineException.Corruption(
           "page " + PageId.toString(pageId) + " of " + space.path() + ": " + defect);
     }

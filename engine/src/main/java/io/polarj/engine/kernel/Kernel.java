@@ -22,6 +22,7 @@ import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.CheckpointParticipant;
 import io.polarj.engine.recovery.Checkpointer;
+import io.polarj.engine.recovery.FenceProbe;
 import io.polarj.engine.recovery.LogicalListener;
 import io.polarj.engine.recovery.RedoRetention;
 import io.polarj.engine.recovery.RedoScan;
@@ -175,6 +176,11 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             new PageVersions(recoveredLsn, log::durableLsn),
             pending,
             checkpoint.lsn());
+    pool.onRead(pageLsn -> {
+      if (pageLsn > log.durableLsn()) {
+        requireStillPrimary(storage.volume());
+      }
+    });
     cleaner =
         pages.cleaner(
             pool, log, () -> Math.min(environment.flushBound().lsn(), log.remote().confirmedLsn()));
@@ -265,6 +271,23 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     recovery.start();
     checkpointer.start();
     spaceMaintenance.start();
+  }
+
+  /**
+   * Fencing stops only writes, so a deposed primary can read its successor's pages (H4). Those are
+   * newer than its own log, or seem damaged. An accepted loss of redo can leave such pages too.
+   */
+  private void requireStillPrimary(FileSystem volume) {
+    try {
+      if (FenceProbe.isFenced(volume)) {
+        IOException deposed = new IOException("another node has become the primary; reconnect");
+        log.fail(deposed);
+        throw deposed;
+      }
+    } catch (IOException e) {
+      throw new EngineException.StorageFailure(
+          "a stored page is not as this node wrote it: " + e.getMessage(), e);
+    }
   }
 
   public BackgroundThreads threads() {

@@ -69,6 +69,7 @@ public final class FaultyFileSystem implements FileSystem {
   private final NavigableMap<String, Node> files;
   private final Set<String> folders;
   private long changes;
+  private boolean fenced;
   private long failAt = Long.MAX_VALUE;
   private volatile boolean full;
   private volatile boolean refusesRemovals;
@@ -91,6 +92,11 @@ public final class FaultyFileSystem implements FileSystem {
   private FaultyFileSystem(NavigableMap<String, Node> files, Set<String> folders) {
     this.files = files;
     this.folders = folders;
+  }
+
+  /** Refuses all further changes, as after another writer has taken the volume. */
+  public synchronized void fence() {
+    fenced = true;
   }
 
   public synchronized void failAt(long change) {
@@ -206,6 +212,9 @@ public final class FaultyFileSystem implements FileSystem {
   private synchronized void change(String path) throws PfsException {
     if (readOnly) {
       throw new PfsException(Errno.EROFS, path);
+    }
+    if (fenced) {
+      throw new PfsException(Errno.ESTALE, path);
     }
     if (++changes >= failAt) {
       throw new PfsException(Errno.EIO, path + ": the power has failed");

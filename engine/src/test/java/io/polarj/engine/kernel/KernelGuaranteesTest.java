@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The guarantees E1 to E4 and R3, each observed from outside the kernel. */
+/** The guarantees E1 to E4, R3 and H4, each observed from outside the kernel. */
 final class KernelGuaranteesTest {
   private static final int SPACE = 10;
   private static final KernelSettings TINY =
@@ -93,6 +93,39 @@ final class KernelGuaranteesTest {
     kernel.close();
     assertThat(kernel.cleaner().pagesWritten()).isGreaterThan(100);
     assertThat(early).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aPageThatIsNewerThanTheLogIsRefusedOnlyIfThePrimaryIsFenced(boolean fenced) {
+    FaultyFileSystem fs = new FaultyFileSystem();
+    long changed;
+    long unchanged;
+    try (Kernel creator = open(fs, TINY, FlushBound.NONE, RedoRetention.NONE);
+        Mtr mtr = creator.begin()) {
+      changed = mtr.allocate(SPACE, PageType.OVERFLOW).pageId();
+      unchanged = mtr.allocate(SPACE, PageType.OVERFLOW).pageId();
+      mtr.commit();
+    }
+    try (Kernel deposed = Kernel.open(fs, TINY, Kernel.Environment.STANDALONE)) {
+      deposed.log().waitDurable(deposed.redo().newestLsn());
+      try (Kernel successor = Kernel.open(fs, TINY, Kernel.Environment.STANDALONE);
+          Mtr mtr = successor.begin()) {
+        successor.start();
+        mtr.putBytes(mtr.fix(changed, Latch.EXCLUSIVE), PageLayout.BODY, new byte[] {1}, 0, 1);
+        mtr.commit();
+      }
+      try (Mtr mtr = deposed.read()) {
+        if (fenced) {
+          fs.fence();
+          assertThat(mtr.fix(unchanged, Latch.SHARED).getInt(PageLayout.BODY)).isZero();
+          assertThatThrownBy(() -> mtr.fix(changed, Latch.SHARED))
+              .hasMessageContaining("another node has become the primary");
+        } else {
+          assertThat(mtr.fix(changed, Latch.SHARED).getInt(PageLayout.BODY)).isOne();
+        }
+      }
+    }
   }
 
   @Test

@@ -2,12 +2,8 @@ package io.polarj.server.node;
 
 import io.polarj.binlog.follow.BinlogFollower;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.recovery.FenceProbe;
 import io.polarj.engine.replay.StandbyMarker;
-import io.polarj.pfs.device.VolumeDevice;
-import io.polarj.pfs.file.Errno;
-import io.polarj.pfs.file.OpenMode;
-import io.polarj.pfs.file.PfsException;
-import io.polarj.pfs.file.PolarFile;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
@@ -23,8 +19,6 @@ import io.polarj.sql.session.DetachedBranches;
 import io.polarj.sql.session.UserLocks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -32,8 +26,6 @@ import java.util.function.Supplier;
 
 /** The resources of one term as the volume's writer: the mount, the service and its clients. */
 final class WriterTerm {
-  /** The target of lease probes. Its content has no meaning. */
-  private static final String PROBE_FILE = "/primary.lease";
 
   /** Less freed space is not worth delaying a stop; the next start discards it. */
   private static final long MIN_BYTES_TO_DISCARD_AT_STOP = 8 << 20;
@@ -52,8 +44,6 @@ final class WriterTerm {
   private final EventScheduler events;
   private final Optional<BinlogFollower> follower;
   private final ColdRegistration coldRegistration;
-  private final MemorySegment probeBlock =
-      Arena.ofAuto().allocate(VolumeDevice.ALIGNMENT, VolumeDevice.ALIGNMENT);
   private volatile boolean serving;
   private volatile Long probeStartNanos;
 
@@ -139,15 +129,9 @@ final class WriterTerm {
   /** Writes one block under this term's epoch. Returns false if storage has fenced it. */
   boolean probe() {
     probeStartNanos = System.nanoTime();
-    try (PolarFile file =
-        context.access().fileSystem().open(PROBE_FILE, Set.of(OpenMode.WRITE, OpenMode.CREATE))) {
-      file.write(0, probeBlock);
-      file.sync();
-      return true;
+    try {
+      return !FenceProbe.isFenced(context.access().fileSystem());
     } catch (IOException e) {
-      if (e instanceof PfsException refused && refused.errno() == Errno.ESTALE) {
-        return false;
-      }
       throw new UncheckedIOException(e);
     } finally {
       probeStartNanos = null;
