@@ -46,7 +46,7 @@ public final class InitCommand implements Runnable {
   /**
    * Below the default, because only this timeout detects a lost host. It exceeds the 0.8 s lease.
    */
-  private static final String FAILOVER_TIMEOUT = "2s";
+  public static final String FAILOVER_TIMEOUT = "2s";
 
   @Spec private CommandSpec spec;
 

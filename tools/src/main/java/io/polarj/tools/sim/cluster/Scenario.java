@@ -9,6 +9,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeCheck;
+import io.polarj.server.setup.InitCommand;
 import io.polarj.tools.history.ClientThreads.Client;
 import io.polarj.tools.history.SqlPort;
 import io.polarj.tools.sim.os.SimOs;
@@ -39,8 +40,8 @@ public final class Scenario {
   /** After a repair, all nodes and clients must work again within this time. */
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
 
-  /** A failover takes 4 s by default. The rest covers think times and reconnecting. */
-  private static final Duration PARTITION_PAUSE_LIMIT = Duration.ofSeconds(6);
+  /** A failover takes 3 s on several hosts. The rest covers think times and reconnecting. */
+  private static final Duration PARTITION_PAUSE_LIMIT = Duration.ofSeconds(5);
 
   private static final Duration POLL = Duration.ofMillis(20);
   private static final int ROUNDS_PER_CHECK = 50;
@@ -69,6 +70,7 @@ public final class Scenario {
   /** Small pools and logs make evictions, checkpoints and recycling frequent. */
   private static Settings settings(RandomStream random) {
     Map<String, String> chosen = new TreeMap<>();
+    chosen.put("failover.timeout", InitCommand.FAILOVER_TIMEOUT);
     chosen.put("volume.size", "512M");
     chosen.put("chunk.size", "256M");
     chosen.put("disk.wal.size", "8M");
