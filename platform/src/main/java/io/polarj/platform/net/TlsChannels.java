@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.tls.MutualTls;
+import java.security.cert.CertificateException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -70,15 +71,20 @@ final class TlsChannels {
     }
   }
 
-  private static String explain(Throwable cause) {
+  /** The JDK and BoringSSL word each failure differently. */
+  private static String explain(Throwable failure) {
+    Throwable cause = failure.getCause() instanceof CertificateException e ? e : failure;
     String message = String.valueOf(cause.getMessage()).replaceFirst("^\\(\\w+\\) ", "");
     if (cause instanceof NotSslRecordException) {
       return "the peer does not use TLS; install a certificate from `polarj certs` on its host";
-    } else if (message.startsWith("Empty client certificate")) {
+    } else if (message.matches("Empty client certificate.*|.*PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
       return "the peer presented no certificate";
-    } else if (message.matches("Unrecognized server name.*|.*unrecognized_name")) {
+    } else if (message.matches(
+        "(?i)Unrecognized server name.*|.*(unrecognized_name|CLIENTHELLO_TLSEXT)")) {
       return "the name that was called leads to another host of the cluster; check DNS if this lasts";
-    } else if (message.matches("Received fatal alert: .*(certificate|unknown_ca).*")) {
+    } else if (message.matches(
+        "(?i).*alert[:_].*(certificate|unknown_ca).*|.*ALERT_INTERNAL_ERROR")) {
+      // BoringSSL sends the last of these when its trust manager refuses a certificate.
       return "the peer refused this host's certificate; its log has the reason";
     }
     return message.startsWith("the certificate of")

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.polarj.platform.net.tls.FileChanges;
 import io.polarj.platform.net.tls.Pem;
 import java.io.IOException;
@@ -96,6 +97,7 @@ final class RenewableSslContext extends SslContext {
 
   private static SslContext build(SslContextBuilder builder, ClientAuthorities clients)
       throws SSLException {
+    builder.sslProvider(SslProvider.JDK); // Clients rely on its choice of ciphers.
     if (clients != null) {
       // A resumed session skips certificate validation, and would outlive its certificate.
       builder.trustManager(clients).clientAuth(ClientAuth.OPTIONAL).sessionTimeout(1);

@@ -49,6 +49,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,9 +170,23 @@ final class MutualTlsTest {
   }
 
   @Test
+  void aClientCannotResumeASessionAfterTheAuthorityIsReplaced() throws Exception {
+    Address server = listen(serverFiles);
+    SSLContext client = context(unverifiedKeys(authority.issue("client", List.of(), YEAR)));
+    assertThat(greets(client, server)).isTrue();
+
+    Path replacement = foreignFiles();
+    for (String file : List.of(MutualTls.HOST_FILE, MutualTls.AUTHORITY_FILE)) {
+      Files.writeString(serverFiles.resolve(file), Files.readString(replacement.resolve(file)));
+    }
+    assertThat(greets(client, server)).isFalse();
+  }
+
+  @Test
   void foreignServerGetsNoMessage() throws Exception {
     connect(serverFiles, listen(foreignFiles())).send(new Text("secret"));
     assertRefused("the certificate of stranger is not a host certificate");
+    assertRefused("the peer refused this host's certificate");
   }
 
   @Test
@@ -276,17 +291,21 @@ final class MutualTlsTest {
     return network(files).connect(server, (_, message) -> answers.add(message));
   }
 
-  private SSLSocket socket(Address server, KeyManager keys) throws IOException {
-    ClusterTrust trust = ClusterTrust.of(directory.resolve("own/ca.pem"));
-    return (SSLSocket)
-        MutualTls.context(keys, trust)
-            .getSocketFactory()
-            .createSocket(server.host(), server.port());
+  private SSLContext context(KeyManager keys) throws IOException {
+    return MutualTls.context(keys, ClusterTrust.of(directory.resolve("own/ca.pem")));
+  }
+
+  private static SSLSocket socket(Address server, SSLContext client) throws IOException {
+    return (SSLSocket) client.getSocketFactory().createSocket(server.host(), server.port());
   }
 
   /** Whether the server answers the hello of a client with these keys. */
-  private boolean greets(Address server, KeyManager keys) {
-    try (SSLSocket socket = socket(server, keys)) {
+  private boolean greets(Address server, KeyManager keys) throws IOException {
+    return greets(context(keys), server);
+  }
+
+  private static boolean greets(SSLContext client, Address server) {
+    try (SSLSocket socket = socket(server, client)) {
       socket
           .getOutputStream()
           .write(ByteBufUtil.getBytes(Frames.hello(UnpooledByteBufAllocator.DEFAULT, CLUSTER)));
@@ -297,7 +316,8 @@ final class MutualTlsTest {
   }
 
   private X509Certificate presentedBy(Address server) throws Exception {
-    try (SSLSocket socket = socket(server, unverifiedKeys(directory.resolve("own/client")))) {
+    try (SSLSocket socket =
+        socket(server, context(unverifiedKeys(directory.resolve("own/client"))))) {
       return (X509Certificate) socket.getSession().getPeerCertificates()[0];
     }
   }

@@ -26,19 +26,12 @@ public final class MutualTls {
   public static final String AUTHORITY_FILE = "ca.pem";
   private static final Logger LOG = LoggerFactory.getLogger(MutualTls.class);
 
-  /**
-   * The JDK's AES-GCM is slow until C2 has compiled it, which takes tens of MiB. Roles often run
-   * cold, as in a failover, and ChaCha20 is then several times faster.
-   */
-  private static final String[] CIPHERS = {
-    "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256"
-  };
-
   private final Path directory;
   private final Addressee addressee;
   private final KeyManager keys = new RenewableKeys(this::current);
   private final ClusterTrust trust = new ClusterTrust(() -> current().authorities());
   private final SSLContext context = context(keys, trust);
+  private final TlsEngines engines;
   private final FileChanges changes;
   private HostCertificate certificate;
 
@@ -53,6 +46,7 @@ public final class MutualTls {
     this.directory = directory;
     this.changes = new FileChanges(directory.resolve(HOST_FILE), directory.resolve(AUTHORITY_FILE));
     this.certificate = HostCertificate.load(directory);
+    this.engines = TlsEngines.of(keys, trust, context);
   }
 
   /** {@code keys} is null for a client without a certificate. */
@@ -83,7 +77,7 @@ public final class MutualTls {
 
   /** An engine for a connection to the host with this address in the topology. */
   public SSLEngine clientEngine(String host) {
-    SSLEngine engine = engine(true);
+    SSLEngine engine = engines.create(true);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setServerNames(List.of(Addressee.serverName(host)));
     engine.setSSLParameters(parameters);
@@ -92,19 +86,11 @@ public final class MutualTls {
 
   /** An engine that refuses a client that has no certificate, or that calls another host. */
   public SSLEngine serverEngine() {
-    SSLEngine engine = engine(false);
+    SSLEngine engine = engines.create(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setNeedClientAuth(true);
     parameters.setSNIMatchers(List.of(addressee));
     engine.setSSLParameters(parameters);
-    return engine;
-  }
-
-  private SSLEngine engine(boolean client) {
-    SSLEngine engine = context.createSSLEngine();
-    engine.setUseClientMode(client);
-    engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-    engine.setEnabledCipherSuites(CIPHERS);
     return engine;
   }
 
