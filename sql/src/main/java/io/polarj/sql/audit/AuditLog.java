@@ -54,6 +54,8 @@ public final class AuditLog {
   /** Includes the lines that the writer has taken but not yet written. */
   private long pendingBytes;
 
+  private volatile boolean congested;
+
   private long progressNanos;
   private boolean writeFailed;
   private long written;
@@ -135,8 +137,13 @@ public final class AuditLog {
   }
 
   /** Whether records should leave out their texts, so that the buffer holds more of them. */
-  public synchronized boolean congested() {
-    return pendingBytes > BUFFER_BYTES / 2;
+  public boolean congested() {
+    return congested;
+  }
+
+  private void addPending(long bytes) {
+    pendingBytes += bytes;
+    congested = pendingBytes > BUFFER_BYTES / 2;
   }
 
   /** Never waits for the disk. A record of any size is accepted unless the log is congested. */
@@ -152,7 +159,7 @@ public final class AuditLog {
         progressNanos = clock.nanoTime();
       }
       queue.add(line);
-      pendingBytes += line.length;
+      addPending(line.length);
     }
   }
 
@@ -192,7 +199,7 @@ public final class AuditLog {
 
   synchronized void written(int lines, int bytes) {
     written += lines;
-    pendingBytes -= bytes;
+    addPending(-bytes);
     progressNanos = clock.nanoTime();
     notifyAll();
   }

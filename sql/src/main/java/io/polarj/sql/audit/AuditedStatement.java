@@ -158,12 +158,12 @@ public final class AuditedStatement {
       line.put("statement", String.join(" ", Redaction.leadingKeywords(sql)));
       line.flag("redacted", true);
     } else {
-      describeText(line, mask(objects, error != null), error != null);
+      describeText(line, objects, error != null);
     }
   }
 
   private Set<String> objects(AccountName self) {
-    if (tree == null && binding == null) {
+    if ((tree == null || tree instanceof Statement.Query) && binding == null) {
       return resolved;
     }
     Set<String> objects = new LinkedHashSet<>();
@@ -185,8 +185,8 @@ public final class AuditedStatement {
         && tree instanceof SessionCommand.SetVariables;
   }
 
-  /** Null if the text has no secret. */
-  private @Nullable Mask mask(Set<String> objects, boolean failed) {
+  /** Null if the statement needs a mask only where its text or its columns suggest a secret. */
+  private @Nullable Mask requiredMask(Set<String> objects, boolean failed) {
     boolean inserts = "INSERT".equals(action) || "REPLACE".equals(action);
     if (secret || (inserts && objects.contains(USER_TABLE)) || passesSecrets(failed)) {
       return Mask.ALL;
@@ -195,10 +195,13 @@ public final class AuditedStatement {
         || (tree instanceof ProgramCommand.Call && builtInArguments == null)) {
       return Mask.STRINGS;
     }
-    if (secretColumns(failed) == SecretColumns.NONE && !Secrets.mayOccurIn(sql, lexer, database)) {
-      return null;
-    }
-    if (tree instanceof AccountCommand) {
+    return null;
+  }
+
+  private Mask maskForSecrets(boolean failed) {
+    if (tree instanceof AccountCommand
+        && (secretColumns(failed) != SecretColumns.NONE
+            || Secrets.mayOccurIn(sql, lexer, database))) {
       return failed ? Mask.STRINGS : Mask.PASSWORDS;
     }
     return Mask.SECRETS;
@@ -229,13 +232,27 @@ public final class AuditedStatement {
     };
   }
 
-  private void describeText(JsonLine line, @Nullable Mask mask, boolean failed) {
-    Redaction redaction =
-        mask == null && sql.length() <= Redaction.MAX_LENGTH
-            ? null
-            : new Redaction(
-                sql, lexer, mask == null ? Mask.SECRETS : mask, secretColumns(failed), failed);
-    line.put("statement", redaction == null ? sql.strip() : redaction.text());
+  private void describeText(JsonLine line, Set<String> objects, boolean failed) {
+    Mask mask = requiredMask(objects, failed);
+    JsonLine.Members plain =
+        mask == null && secretColumns(failed) == SecretColumns.NONE
+            ? PlainTexts.quoted(sql, lexer, database)
+            : null;
+    if (plain != null) {
+      describeParameters(line.put(plain), null);
+    } else {
+      Redaction redaction =
+          new Redaction(
+              sql,
+              lexer,
+              mask == null ? maskForSecrets(failed) : mask,
+              secretColumns(failed),
+              failed);
+      describeParameters(line.put("statement", redaction.text()), redaction);
+    }
+  }
+
+  private void describeParameters(JsonLine line, @Nullable Redaction redaction) {
     boolean redacted = redaction != null && redaction.redacted();
     boolean truncated = redaction != null && redaction.truncated();
     List<@Nullable String> texts = new ArrayList<>(parameters.length);
