@@ -39,6 +39,9 @@ public final class Backend {
   /** The number of reads that this node is running for the proxy. */
   final AtomicInteger reads = new AtomicInteger();
 
+  /** The node's latest greeting; null unless the proxy may repeat it. */
+  volatile Greeter.Offer offer;
+
   Backend(Member member, Role role, boolean remote) {
     this.remote = remote;
     this.member = member;

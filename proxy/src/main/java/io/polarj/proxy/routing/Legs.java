@@ -24,6 +24,9 @@ final class Legs {
     /** See {@link LinkFrame.Status#restrictsReads}. */
     boolean restrictsReads;
 
+    /** Whether the client's next packet was sent before the node asked for it. */
+    boolean sentAhead;
+
     /** When the link was opened or last given a command. */
     long usedNanos;
 

@@ -66,6 +66,7 @@ public final class ProxySession {
   private final Client client;
   private final SessionStore store;
   private final Legs legs;
+  private final Greeter greeter;
   private final ArrayDeque<Packet> queue = new ArrayDeque<>();
   private long connectionId;
   private long reads;
@@ -107,6 +108,7 @@ public final class ProxySession {
     this.client = client;
     store = new SessionStore(client.memory());
     legs = new Legs(io, store);
+    greeter = new Greeter(io);
     sinceNanos = clock.nanoTime();
   }
 
@@ -130,6 +132,10 @@ public final class ProxySession {
     switch (frame) {
       case LinkFrame.Data data when leg == null -> data.bytes().release();
       case LinkFrame _ when leg == null -> {}
+      case LinkFrame.Data data when status == null && !greeted -> {
+        greeted = true;
+        greeter.received(leg.backend, data.bytes(), clock.nanoTime());
+      }
       case LinkFrame.Data data -> {
         greeted = true;
         if (request != null) {
@@ -267,12 +273,20 @@ public final class ProxySession {
     }
   }
 
+  /** The response to an early greeting stays queued until a node asks, in case this one is lost. */
   private void forwardWantedPacket() {
-    if (packetWanted && !queue.isEmpty()) {
-      packetWanted = false;
-      Packet packet = queue.remove();
+    boolean ahead = !greeted && greeter.greetedEarly();
+    if (queue.isEmpty() || !(packetWanted || ahead)) {
+      return;
+    }
+    Packet packet = queue.element();
+    if (!running.sentAhead) {
       send(running, packet, false, false, false, ProxiedTls.describe(io.tls()), Position.NONE);
-      packet.payload().release();
+    }
+    running.sentAhead = !packetWanted;
+    if (packetWanted) {
+      packetWanted = false;
+      queue.remove().payload().release();
     }
   }
 
@@ -437,7 +451,9 @@ public final class ProxySession {
     if (status != null) {
       return open(primary, Purpose.HOME);
     }
-    connectionId = client.connectionIds().getAsLong();
+    if (!greeter.greetedEarly()) {
+      connectionId = client.connectionIds().getAsLong();
+    }
     return open(primary, Purpose.LOGIN);
   }
 
@@ -449,7 +465,9 @@ public final class ProxySession {
             connectionId,
             client.address(),
             client.tlsOffered(),
-            leg.state.catchUp(),
+            purpose == Purpose.LOGIN
+                ? greeter.begin(backend, connectionId, clock.nanoTime())
+                : leg.state.catchUp(),
             true));
     return leg;
   }
@@ -637,12 +655,15 @@ public final class ProxySession {
 
   private void sendError(SqlError error, String message) {
     if (request == null ? !greeted : !request.answered) {
-      writeError(error, message, request == null ? 0 : request.packet.sequence() + 1);
+      int inLogin = greeter.greetedEarly() ? Greeter.REPLY_SEQUENCE : 0;
+      writeError(error, message, request == null ? inLogin : request.packet.sequence() + 1);
     }
   }
 
   private void writeError(SqlError error, String message, int sequence) {
-    byte[] text = ((greeted ? "#" + error.sqlState() : "") + message).getBytes(UTF_8);
+    byte[] text =
+        ((greeted || greeter.greetedEarly() ? "#" + error.sqlState() : "") + message)
+            .getBytes(UTF_8);
     ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(sequence);
     io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
   }

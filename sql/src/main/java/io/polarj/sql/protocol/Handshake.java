@@ -18,6 +18,7 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.auth.Accounts;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import io.polarj.sql.protocol.auth.ImportedPasswords;
+import io.polarj.sql.protocol.link.Greeting;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.PacketChannel;
@@ -44,7 +45,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Handshake {
   private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
-  private static final int UTF8MB4 = 255;
 
   /** The contents of the client's handshake response. The compression is null without one. */
   record Result(int capabilities, String user, String schema, Compression compression) {}
@@ -65,6 +65,9 @@ public final class Handshake {
   private boolean encrypted;
   private int offered = Capabilities.OFFERED;
 
+  /** Null unless a proxy has greeted the client on this node's behalf. */
+  private Greeting proxyGreeting;
+
   /** One per connection, because C clients answer COM_CHANGE_USER with the greeting's nonce. */
   private byte[] nonce = Accounts.newNonce();
 
@@ -80,6 +83,11 @@ public final class Handshake {
     session.audit().client(client);
   }
 
+  /** The client answers this greeting. The node's own only tells the proxy of the current offer. */
+  public void greetedByProxy(Greeting greeting) {
+    proxyGreeting = greeting;
+  }
+
   InetAddress clientAddress() {
     return client;
   }
@@ -93,6 +101,7 @@ public final class Handshake {
     // A client that prefers another method than the greeting's may send an empty first answer.
     boolean answered =
         named == server.defaultPlugin()
+            || (named == AuthPlugin.NATIVE && response.answer().length > 0)
             || (response.capabilities() & Capabilities.PLUGIN_AUTH) == 0;
     logIn(response.user(), named, answered ? response.answer() : null, response.capabilities());
     session.security().attributes(response.attributes());
@@ -206,17 +215,20 @@ public final class Handshake {
     int capabilities = channel.offersTls() ? offered | Capabilities.SSL : offered;
     PacketWriter out = channel.writer();
     out.sequence(0);
-    out.begin().writeByte(10).writeNulTerminated(version());
-    out.writeInt((int) session.connectionId());
-    out.writeBytes(Arrays.copyOf(nonce, 8)).writeByte(0);
-    out.writeShort(capabilities & 0xffff)
-        .writeByte(UTF8MB4)
-        .writeShort(ReplyWriter.status(session, 0));
-    out.writeShort(capabilities >>> 16).writeByte(nonce.length + 1).writeZeros(10);
-    out.writeBytes(Arrays.copyOfRange(nonce, 8, nonce.length)).writeByte(0);
-    out.writeNulTerminated(server.defaultPlugin().pluginName());
-    out.end();
+    Greeting own =
+        new Greeting(
+            version(),
+            session.connectionId(),
+            nonce,
+            capabilities,
+            ReplyWriter.status(session, 0),
+            server.defaultPlugin().pluginName());
+    out.begin().writeBytes(own.payload()).end();
     channel.flush();
+    if (proxyGreeting != null) {
+      nonce = proxyGreeting.nonce();
+      offered = proxyGreeting.capabilities() & ~Capabilities.SSL;
+    }
   }
 
   private String version() {

@@ -77,19 +77,33 @@ class LoginTest {
         RawClient client =
             new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
       client.read();
-      ByteBuf response =
-          Unpooled.buffer()
-              .writeIntLE(Capabilities.PROTOCOL_41 | Capabilities.PLUGIN_AUTH)
-              .writeIntLE(0)
-              .writeByte(255)
-              .writeZero(23)
-              .writeBytes(("ann\0\0" + other + "\0").getBytes(US_ASCII));
-      client.send(1, response);
+      client.send(1, response("", other));
 
       ByteBuf request = client.read();
       assertThat((int) request.readUnsignedByte()).isEqualTo(AUTH_SWITCH);
       assertThat(request.toString(US_ASCII)).startsWith(other + "\0");
     }
+  }
+
+  /** MariaDB's JDBC driver answers every greeting by the native method. */
+  @Test
+  void aNativeFirstAnswerIsJudgedWithoutASwitch() throws Exception {
+    try (ServerFixture server = start(AuthPlugin.SHA2);
+        RawClient client =
+            new RawClient(new Socket(InetAddress.getLoopbackAddress(), server.port))) {
+      client.read();
+      client.send(1, response("x".repeat(20), AuthPlugin.NATIVE.pluginName()));
+      assertThat(client.read().toString(US_ASCII)).contains("Access denied");
+    }
+  }
+
+  private static ByteBuf response(String answer, String method) {
+    return Unpooled.buffer()
+        .writeIntLE(Capabilities.PROTOCOL_41 | Capabilities.PLUGIN_AUTH)
+        .writeIntLE(0)
+        .writeByte(255)
+        .writeZero(23)
+        .writeBytes(("ann\0" + (char) answer.length() + answer + method + "\0").getBytes(US_ASCII));
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.polarj.sql.protocol.Handshake;
 import io.polarj.sql.protocol.OpenWork;
 import io.polarj.sql.protocol.ServedConnection;
 import io.polarj.sql.protocol.ServerContext;
+import io.polarj.sql.protocol.link.Greeting;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Outcome;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
@@ -149,7 +150,9 @@ final class LinkConnection implements ServedConnection {
   }
 
   private Handshake handshake() {
-    return new Handshake(packets, server, session, open.client());
+    Handshake handshake = new Handshake(packets, server, session, open.client());
+    Greeting.sentBefore(open).ifPresent(handshake::greetedByProxy);
+    return handshake;
   }
 
   private boolean logIn() throws PacketChannel.Closed {
