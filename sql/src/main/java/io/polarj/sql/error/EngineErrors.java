@@ -42,8 +42,8 @@ public final class EngineErrors {
               e,
               SqlError.LOCK_WAIT_TIMEOUT,
               "Lock wait timeout exceeded",
-              "End that transaction, raise polarj_ddl_replica_timeout, or set"
-                  + " polarj_ddl_replica_policy = 'preempt'");
+              "End that transaction, raise the lower of lock_wait_timeout and"
+                  + " polarj_ddl_replica_timeout, or set polarj_ddl_replica_policy = 'preempt'");
       case EngineException.ReplicaBehind _ ->
           explained(
               e,
