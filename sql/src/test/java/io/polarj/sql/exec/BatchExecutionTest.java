@@ -145,6 +145,18 @@ class BatchExecutionTest {
     client.run("DROP TABLE ends");
   }
 
+  /** Workers give up their parts at the subquery, and the session's thread reads them again. */
+  @Test
+  void explainAnalyzeCountsARepeatedPartOnce() throws SQLException {
+    client.run("SET polarj_batch_execution = FORCED, polarj_parallel_degree = 4");
+    String query =
+        "SELECT SUM(k IN (SELECT n FROM d)) FROM (SELECT k FROM t UNION ALL SELECT k + 1 FROM t) u";
+    assertThat(client.rows("EXPLAIN ANALYZE " + query).getFirst().lines())
+        .filteredOn(line -> line.contains("Column scan on t"))
+        .hasSize(2)
+        .allMatch(line -> line.contains("rows=" + ROWS + " loops"));
+  }
+
   @Test
   void foundRowsCountsWhatAnOffsetSkips() throws SQLException {
     String query = "SELECT CONCAT(s, id) FROM t ORDER BY k, f LIMIT 40, 3";

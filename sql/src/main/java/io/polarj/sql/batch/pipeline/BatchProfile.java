@@ -3,6 +3,7 @@ package io.polarj.sql.batch.pipeline;
 import io.polarj.sql.operator.Operator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +25,10 @@ public final class BatchProfile {
       rows += moreRows;
     }
 
+    synchronized void forget(long countedRows) {
+      rows -= countedRows;
+    }
+
     synchronized String describe() {
       return Operator.measurements(firstNanos / 1e6, lastNanos / 1e6, rows, 1);
     }
@@ -39,10 +44,25 @@ public final class BatchProfile {
     counts.put(operator, own);
     Pipeline pipeline = open.get();
     own.add(0);
-    return pipeline.map((batch, _) -> {
-      own.add(batch.size());
-      return batch;
-    });
+    return () -> {
+      Pipeline.Part part = pipeline.next();
+      return part == null ? null : counted(part, own);
+    };
+  }
+
+  /** If a worker gives a part up and it is opened again, only the last attempt counts. */
+  private static Pipeline.Part counted(Pipeline.Part part, Counts total) {
+    AtomicLong ofAttempt = new AtomicLong();
+    return () -> {
+      total.forget(ofAttempt.getAndSet(0));
+      return new SteppedSource(
+          part.open(),
+          (batch, _) -> {
+            ofAttempt.addAndGet(batch.size());
+            total.add(batch.size());
+            return BatchSource.of(batch);
+          });
+    };
   }
 
   /** The operator and its inputs, with their measurements. */
