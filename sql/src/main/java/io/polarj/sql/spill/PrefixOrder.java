@@ -6,8 +6,13 @@ import java.util.List;
 /** An order of rows that can abbreviate their sort keys to integers, which sort much faster. */
 public interface PrefixOrder extends Comparator<Object[]> {
   /**
-   * Returns a non-negative number of at most {@code bits} bits for each row. A row with a smaller
-   * number sorts first. Rows with the same number must be compared.
+   * A non-negative number for each row. A row with a smaller number sorts first.
+   *
+   * @param ties the order of rows with the same number, or null if they are equal. It is the
+   *     original order if the numbers decide none of its fields.
    */
-  long[] prefixes(List<Object[]> rows, int bits);
+  record Prefixes(long[] numbers, PrefixOrder ties) {}
+
+  /** The numbers have at most {@code bits} bits. */
+  Prefixes prefixes(List<Object[]> rows, int bits);
 }

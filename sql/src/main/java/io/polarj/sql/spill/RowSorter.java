@@ -21,6 +21,12 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   /** Fewer rows stay in the CPU's cache, where comparing them is cheap. */
   private static final int MIN_ROWS_FOR_PREFIXES = 1024;
 
+  /** Rows that tie are scattered in memory, so their prefixes pay off sooner. */
+  private static final int MIN_TIES_FOR_PREFIXES = 24;
+
+  /** Each round of prefixes keeps two arrays while its ties are sorted. */
+  private static final int MAX_DEPTH = 3;
+
   /** KILL is checked after the comparisons of this many rows, or bytes of long rows. */
   private static final long ROWS_PER_CHECK = 4096;
 
@@ -76,39 +82,43 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
 
   private Iterator<Object[]> sortInMemory() {
     if (rows.size() >= MIN_ROWS_FOR_PREFIXES && order instanceof PrefixOrder prefixed) {
-      sortByPrefixes(prefixed);
+      sortByPrefixes(rows, prefixed, 1);
     } else {
-      sortByComparing(rows);
+      sortByComparing(rows, order);
     }
     return rows.iterator();
   }
 
   /** Sorts integers that hold a row's prefix and position, and then the rows that tie. */
-  private void sortByPrefixes(PrefixOrder prefixed) {
-    int positionBits = Integer.SIZE - Integer.numberOfLeadingZeros(rows.size());
-    long[] keys = prefixed.prefixes(rows, Long.SIZE - 1 - positionBits);
+  private void sortByPrefixes(List<Object[]> part, PrefixOrder prefixed, int depth) {
+    int positionBits = Integer.SIZE - Integer.numberOfLeadingZeros(part.size());
+    Object[][] unsorted = part.toArray(Object[][]::new);
+    PrefixOrder.Prefixes prefixes =
+        prefixed.prefixes(Arrays.asList(unsorted), Long.SIZE - 1 - positionBits);
+    long[] keys = prefixes.numbers();
     Arrays.setAll(keys, i -> (keys[i] << positionBits) | i);
     memory.checkInterrupted();
     Arrays.sort(keys);
-    List<Object[]> sorted = new ArrayList<>(keys.length);
-    for (long key : keys) {
-      sorted.add(rows.get((int) (key & ((1L << positionBits) - 1))));
+    for (int i = 0; i < keys.length; i++) {
+      part.set(i, unsorted[(int) (keys[i] & ((1L << positionBits) - 1))]);
     }
-    rows = sorted;
-    for (int start = 0, end = 1; start < keys.length; end++) {
+    PrefixOrder ties = prefixes.ties();
+    for (int start = 0, end = 1; ties != null && start < keys.length; end++) {
       if (end == keys.length || keys[end] >>> positionBits != keys[start] >>> positionBits) {
-        if (end - start > 1) {
-          sortByComparing(sorted.subList(start, end));
+        if (end - start >= MIN_TIES_FOR_PREFIXES && ties != prefixed && depth < MAX_DEPTH) {
+          sortByPrefixes(part.subList(start, end), ties, depth + 1);
+        } else if (end - start > 1) {
+          sortByComparing(part.subList(start, end), ties);
         }
         start = end;
       }
     }
   }
 
-  private void sortByComparing(List<Object[]> part) {
+  private void sortByComparing(List<Object[]> part, Comparator<Object[]> comparator) {
     part.sort((a, b) -> {
       tick();
-      return order.compare(a, b);
+      return comparator.compare(a, b);
     });
   }
 

@@ -11,6 +11,7 @@ import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,7 +55,7 @@ class RowSorterTest {
   void generatedRowsSortAsTheComparatorOrdersThem() {
     for (int round = 0; round < 200; round++) {
       List<Field> fields =
-          IntStream.range(0, 1 + random.nextInt(3)).mapToObj(_ -> field()).toList();
+          IntStream.range(0, 1 + random.nextInt(6)).mapToObj(_ -> field()).toList();
       boolean[] descending = new boolean[fields.size()];
       for (int i = 0; i < descending.length; i++) {
         descending[i] = random.nextBoolean();
@@ -97,7 +98,7 @@ class RowSorterTest {
         random.nextBoolean()
             ? Collation.DEFAULT
             : COLLATIONS.get(random.nextInt(COLLATIONS.size()));
-    return switch (random.nextInt(9)) {
+    return switch (random.nextInt(14)) {
       case 0 -> new Field(MySqlTypes.BIGINT, () -> random.nextLong() >> shift);
       case 1 -> new Field(MySqlTypes.INT, () -> random.nextLong(-2, 3));
       case 2 -> new Field(MySqlTypes.UNSIGNED_BIGINT, () -> random.nextLong() >> shift);
@@ -110,6 +111,14 @@ class RowSorterTest {
                       ? random.nextLong(9)
                       : (Object) BigDecimal.valueOf(random.nextInt(90), 1));
       case 5 -> new Field(MySqlTypes.INT, () -> null);
+      case 6 ->
+          new Field(
+              MySqlTypes.decimal(30, 1),
+              () -> BigDecimal.valueOf(random.nextLong() >> shift, first));
+      case 7 -> new Field(MySqlTypes.DATE, () -> LocalDate.ofEpochDay(random.nextInt(shift + 1)));
+      case 8, 9 -> new Field(MySqlTypes.string(30, collation), () -> common + text(2 + first));
+      case 10 ->
+          new Field(MySqlTypes.BIGINT, () -> (random.nextLong(3) << shift) + random.nextLong(2));
       default -> new Field(MySqlTypes.string(30, collation), () -> common + text(10));
     };
   }

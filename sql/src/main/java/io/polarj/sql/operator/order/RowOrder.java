@@ -1,6 +1,7 @@
 package io.polarj.sql.operator.order;
 
 import io.polarj.sql.spill.PrefixOrder;
+import java.util.Arrays;
 import java.util.List;
 
 /** An ORDER BY comparator: the sort fields, with the ordering and direction of each. */
@@ -17,8 +18,22 @@ public record RowOrder(int[] fields, ValueOrder[] orders, boolean[] descending)
     return 0;
   }
 
+  /** The order by the fields from {@code first} on, or null if there are none. */
+  RowOrder from(int first) {
+    int end = fields.length;
+    if (first == end) {
+      return null;
+    }
+    return first == 0
+        ? this
+        : new RowOrder(
+            Arrays.copyOfRange(fields, first, end),
+            Arrays.copyOfRange(orders, first, end),
+            Arrays.copyOfRange(descending, first, end));
+  }
+
   @Override
-  public long[] prefixes(List<Object[]> rows, int bits) {
+  public Prefixes prefixes(List<Object[]> rows, int bits) {
     return SortPrefixes.of(this, rows, bits);
   }
 }

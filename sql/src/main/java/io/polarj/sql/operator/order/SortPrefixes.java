@@ -2,22 +2,33 @@ package io.polarj.sql.operator.order;
 
 import io.polarj.engine.codec.CollationOrder;
 import io.polarj.engine.schema.Collation;
+import io.polarj.sql.spill.PrefixOrder;
+import java.math.BigDecimal;
+import java.time.temporal.Temporal;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Packs the leading sort fields of some rows into one integer per row. An integer field takes the
- * bits that its range in these rows needs. A string field takes the first bytes in which the sort
- * keys differ, and ends the prefix. A field of any other type ends it as well.
+ * Packs the leading sort fields of some rows into one integer per row. An integer or decimal field
+ * takes the bits that its range in these rows needs. Strings and dates with few distinct values are
+ * replaced by their ranks. Any other string field takes the first bytes in which the sort keys
+ * differ, and ends the prefix. A field of any other type ends it as well.
  */
 final class SortPrefixes {
   /** Computing the sort keys of longer strings costs more than comparing their beginnings. */
   private static final int MAX_STRING_LENGTH = 256;
 
   private static final int STRING_BYTES = Long.BYTES - 1;
+  private static final int MAX_RANKS = 2048;
+  private static final int MAX_LONG_DIGITS = 18;
+  private static final long NULL = Long.MIN_VALUE;
 
   private final List<Object[]> rows;
   private final long[] prefixes;
+
+  /** Negative once a field has lost some of its bits. */
   private int freeBits;
 
   private SortPrefixes(List<Object[]> rows, int bits) {
@@ -26,31 +37,91 @@ final class SortPrefixes {
     this.freeBits = bits;
   }
 
-  static long[] of(RowOrder order, List<Object[]> rows, int bits) {
+  static PrefixOrder.Prefixes of(RowOrder order, List<Object[]> rows, int bits) {
     SortPrefixes packed = new SortPrefixes(rows, bits);
+    long[] numbers = new long[rows.size()];
+    int decided = 0;
     for (int i = 0; i < order.fields().length && packed.freeBits > 0; i++) {
       int field = order.fields()[i];
-      if (!packed.appendIntegers(field, order.orders()[i].unsigned(), order.descending()[i])) {
-        Collation collation = order.orders()[i].textCollation();
-        if (collation != null) {
-          packed.appendStrings(field, collation, order.descending()[i]);
+      ValueOrder values = order.orders()[i];
+      boolean numbered =
+          packed.readNumbers(field, values, numbers) || packed.readRanks(field, values, numbers);
+      if (!numbered || !packed.appendNumbers(numbers, order.descending()[i])) {
+        if (values.textCollation() != null) {
+          packed.appendStrings(field, values.textCollation(), order.descending()[i]);
         }
         break;
       }
+      decided += packed.freeBits >= 0 ? 1 : 0;
     }
-    return packed.prefixes;
+    return new PrefixOrder.Prefixes(packed.prefixes, order.from(decided));
   }
 
-  /** Returns false, and appends nothing, if the field has other values or too wide a range. */
-  private boolean appendIntegers(int field, boolean unsigned, boolean descending) {
+  /** Returns false unless the values are exact numbers of one scale whose digits fit a long. */
+  private boolean readNumbers(int field, ValueOrder order, long[] numbers) {
+    int minScale = Integer.MAX_VALUE;
+    int maxScale = Integer.MIN_VALUE;
+    for (int i = 0; i < numbers.length; i++) {
+      Object value = rows.get(i)[field];
+      int scale = 0;
+      if (value == null) {
+        numbers[i] = NULL;
+        continue;
+      } else if (value instanceof Long number
+          && (order.unsigned() ? number >= 0 : number != NULL)) {
+        numbers[i] = number;
+      } else if (value instanceof BigDecimal number
+          && order.shown(number) instanceof BigDecimal shown
+          && shown.precision() <= MAX_LONG_DIGITS) {
+        scale = shown.scale();
+        numbers[i] = shown.scaleByPowerOfTen(scale).longValue();
+      } else {
+        return false;
+      }
+      minScale = Math.min(minScale, scale);
+      maxScale = Math.max(maxScale, scale);
+    }
+    return minScale >= maxScale;
+  }
+
+  /** Returns false unless the values are a few distinct dates or short strings. */
+  private boolean readRanks(int field, ValueOrder order, long[] numbers) {
+    Map<Object, Integer> ids = new HashMap<>();
+    int maxRanks = Math.min(MAX_RANKS, numbers.length / 2);
+    for (int i = 0; i < numbers.length; i++) {
+      Object value = rows.get(i)[field];
+      if (ids.size() > maxRanks
+          || !(value == null
+              || value instanceof Temporal
+              || (value instanceof String text && text.length() <= MAX_STRING_LENGTH))) {
+        return false;
+      }
+      numbers[i] =
+          i > 0 && value == rows.get(i - 1)[field]
+              ? numbers[i - 1]
+              : ids.computeIfAbsent(value, _ -> ids.size());
+    }
+    Object[] sorted = ids.keySet().toArray();
+    Arrays.sort(sorted, order);
+    int[] ranks = new int[sorted.length];
+    for (int i = 1, rank = 0; i < sorted.length; i++) {
+      rank += order.compare(sorted[i - 1], sorted[i]) == 0 ? 0 : 1;
+      ranks[ids.get(sorted[i])] = rank;
+    }
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = ranks[(int) numbers[i]];
+    }
+    return true;
+  }
+
+  /** Returns false, and appends nothing, if the numbers have too wide a range. */
+  private boolean appendNumbers(long[] numbers, boolean descending) {
     long min = Long.MAX_VALUE;
     long max = Long.MIN_VALUE;
-    for (Object[] row : rows) {
-      if (row[field] instanceof Long value && !(unsigned && value < 0)) {
-        min = Math.min(min, value);
-        max = Math.max(max, value);
-      } else if (row[field] != null) {
-        return false;
+    for (long number : numbers) {
+      if (number != NULL) {
+        min = Math.min(min, number);
+        max = Math.max(max, number);
       }
     }
     long range = max < min ? 0 : max - min;
@@ -59,9 +130,9 @@ final class SortPrefixes {
     }
     int width = Long.SIZE - Long.numberOfLeadingZeros(range + 1);
     for (int i = 0; i < prefixes.length; i++) {
-      append(i, rows.get(i)[field] instanceof Long value ? value - min + 1 : 0, width, descending);
+      append(i, numbers[i] == NULL ? 0 : numbers[i] - min + 1, width, descending);
     }
-    freeBits -= Math.min(width, freeBits);
+    freeBits -= width;
     return true;
   }
 

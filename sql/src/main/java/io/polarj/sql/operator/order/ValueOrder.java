@@ -54,7 +54,7 @@ public final class ValueOrder implements Comparator<Object> {
 
   @Override
   public int compare(Object a, Object b) {
-    if (a == null || b == null) {
+    if (a == b || a == null || b == null) {
       return a == b ? 0 : a == null ? -1 : 1;
     }
     if (a instanceof Long x && b instanceof Long y) {
@@ -82,7 +82,7 @@ public final class ValueOrder implements Comparator<Object> {
   }
 
   /** Sorting and grouping ignore the digits of a quotient that its type does not show. */
-  private BigDecimal shown(BigDecimal number) {
+  BigDecimal shown(BigDecimal number) {
     return type.kind() == TypeKind.DECIMAL
         ? number.setScale(type.scale(), RoundingMode.HALF_UP)
         : number;
