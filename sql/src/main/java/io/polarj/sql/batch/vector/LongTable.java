@@ -1,5 +1,6 @@
 package io.polarj.sql.batch.vector;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -18,17 +19,24 @@ public final class LongTable {
   /** The size of an empty table, which is never refused. */
   private static final int UNCOUNTED_BITS = 4;
 
-  /** A slot holds a key's number plus one, and then the key. Probing is linear. */
-  private final int stride;
-
+  private final int width;
   private final LongConsumer growth;
+
+  /**
+   * A slot holds the high half of a key's hash, and its number plus one. Probing is linear. The
+   * keys lie apart, so that adding a key and resizing touch little memory however wide it is.
+   */
   private long[] slots = {};
+
+  /** The keys in the order of their numbers. */
+  private long[] keys = {};
+
   private int bits;
   private int size;
 
   /** {@code growth} learns of more bytes before they are allocated, and may throw. */
   public LongTable(int width, int expectedKeys, LongConsumer growth) {
-    this.stride = width + 1;
+    this.width = width;
     this.growth = growth;
     resize(Integer.SIZE - Integer.numberOfLeadingZeros(expectedKeys + expectedKeys / 2 + 8));
   }
@@ -40,7 +48,7 @@ public final class LongTable {
   /** Grows now, so that this many more keys can be added without a refusal. */
   public void reserve(int moreKeys) {
     int newBits = bits;
-    while ((long) size + moreKeys > (3L << newBits) / 4) {
+    while ((long) size + moreKeys > capacity(newBits)) {
       newBits++;
     }
     if (newBits > bits) {
@@ -50,49 +58,64 @@ public final class LongTable {
 
   /** The number of each row's key, which is added if it is absent. */
   public int[] intern(int rows, List<long[]> columns) {
-    long[][] keys = columns.toArray(long[][]::new);
-    int[] numbers = new int[rows];
+    long[][] wanted = columns.toArray(long[][]::new);
+    int[] numbers = hashes(rows, wanted);
     for (int row = 0; row < rows; row++) {
-      int at = slotOf(keys, row);
-      if (slots[at] == 0) {
-        slots[at] = ++size;
-        for (int column = 0; column < keys.length; column++) {
-          slots[at + 1 + column] = keys[column][row];
-        }
-      }
-      numbers[row] = (int) slots[at] - 1;
-      if (size > (3L << bits) / 4) {
+      if (size == capacity(bits)) {
         resize(bits + 1);
       }
+      int at = slotOf(numbers[row], wanted, row);
+      if (slots[at] == 0) {
+        for (int column = 0; column < width; column++) {
+          keys[size * width + column] = wanted[column][row];
+        }
+        slots[at] = ((long) numbers[row] << Integer.SIZE) | ++size;
+      }
+      numbers[row] = (int) slots[at] - 1;
     }
     return numbers;
   }
 
   /** The number of each row's key, or {@link #ABSENT}. */
   public int[] find(int rows, List<long[]> columns) {
-    long[][] keys = columns.toArray(long[][]::new);
-    int[] numbers = new int[rows];
+    long[][] wanted = columns.toArray(long[][]::new);
+    int[] numbers = hashes(rows, wanted);
     for (int row = 0; row < rows; row++) {
-      numbers[row] = (int) slots[slotOf(keys, row)] - 1;
+      numbers[row] = (int) slots[slotOf(numbers[row], wanted, row)] - 1;
     }
     return numbers;
   }
 
-  /** The offset of the key's slot, or of the empty one where it belongs. */
-  private int slotOf(long[][] keys, int row) {
-    long hash = 0;
-    for (long[] column : keys) {
-      hash = mix(hash, column[row]);
-    }
-    for (int at = home(hash); ; at = following(at)) {
-      int column = 0;
-      while (column < keys.length && slots[at + 1 + column] == keys[column][row]) {
-        column++;
+  /** Hashing in a pass of its own lets the processor overlap the cache misses of several probes. */
+  private static int[] hashes(int rows, long[][] columns) {
+    int[] hashes = new int[rows];
+    for (int row = 0; row < rows; row++) {
+      long hash = 0;
+      for (long[] column : columns) {
+        hash = mix(hash, column[row]);
       }
-      if (column == keys.length || slots[at] == 0) {
+      hashes[row] = highHalf(hash);
+    }
+    return hashes;
+  }
+
+  /** The key's slot, or the empty one where it belongs. */
+  private int slotOf(int hash, long[][] wanted, int row) {
+    for (int at = home(hash); ; at = following(at)) {
+      long slot = slots[at];
+      if (slot == 0 || (highHalf(slot) == hash && isKey((int) slot - 1, wanted, row))) {
         return at;
       }
     }
+  }
+
+  private boolean isKey(int number, long[][] wanted, int row) {
+    for (int column = 0; column < width; column++) {
+      if (keys[number * width + column] != wanted[column][row]) {
+        return false;
+      }
+    }
+    return true;
   }
 
   static long mix(long hash, long number) {
@@ -100,37 +123,43 @@ public final class LongTable {
     return (product ^ (product >>> Integer.SIZE)) * GOLDEN_RATIO;
   }
 
+  private static int highHalf(long number) {
+    return (int) (number >>> Integer.SIZE);
+  }
+
   /** The high bits choose the slot, which makes resizing sequential. */
-  private int home(long hash) {
-    return (int) (hash >>> (Long.SIZE - bits)) * stride;
+  private int home(int hash) {
+    return hash >>> (Integer.SIZE - bits);
   }
 
   private int following(int at) {
-    return at + stride == slots.length ? 0 : at + stride;
+    return (at + 1) & (slots.length - 1);
+  }
+
+  private static long capacity(int bits) {
+    return (3L << bits) / 4;
   }
 
   private void resize(int newBits) {
-    long length = (long) stride << newBits;
+    long keysLength = width * capacity(newBits);
+    long length = keysLength + (1L << newBits);
     if (length > MAX_LENGTH) {
       throw new OutOfWorkMemory();
     }
     long[] old = slots;
     if (newBits > UNCOUNTED_BITS) {
-      growth.accept((length - old.length) * Long.BYTES);
+      growth.accept((length - old.length - keys.length) * Long.BYTES);
     }
-    slots = new long[(int) length];
+    keys = Arrays.copyOf(keys, (int) keysLength);
+    slots = new long[1 << newBits];
     bits = newBits;
-    for (int from = 0; from < old.length; from += stride) {
-      if (old[from] != 0) {
-        long hash = 0;
-        for (int i = 1; i < stride; i++) {
-          hash = mix(hash, old[from + i]);
-        }
-        int at = home(hash);
+    for (long slot : old) {
+      if (slot != 0) {
+        int at = home(highHalf(slot));
         while (slots[at] != 0) {
           at = following(at);
         }
-        System.arraycopy(old, from, slots, at, stride);
+        slots[at] = slot;
       }
     }
   }
