@@ -49,6 +49,18 @@ public final class DeferredConditions {
   private final List<Condition> conditions = new ArrayList<>();
   private boolean sorted;
   private int raised;
+  private int openConstants;
+  private boolean keepsOneRecurring;
+
+  /**
+   * For work that is discarded if a row warns. It drops the warnings of further rows, which could
+   * fill the heap.
+   */
+  public static DeferredConditions forTrial() {
+    DeferredConditions trial = new DeferredConditions();
+    trial.keepsOneRecurring = true;
+    return trial;
+  }
 
   public boolean isEmpty() {
     return conditions.isEmpty();
@@ -59,7 +71,9 @@ public final class DeferredConditions {
   }
 
   void warn(Warnings.Entry warning) {
-    conditions.add(new Condition(warning, null));
+    if (!keepsOneRecurring || openConstants > 0 || !recurSince(0)) {
+      conditions.add(new Condition(warning, null));
+    }
   }
 
   /** Records an error, which ends the statement once the earlier rows have been consumed. */
@@ -70,7 +84,13 @@ public final class DeferredConditions {
   /** Evaluates a constant, and marks the warnings as its own. */
   Object ofConstant(RexNode constant, Supplier<Object> value) {
     int mark = mark();
-    Object result = value.get();
+    Object result;
+    openConstants++;
+    try {
+      result = value.get();
+    } finally {
+      openConstants--;
+    }
     Evaluation evaluation = new Evaluation(constant, new Object());
     for (Condition condition : since(mark)) {
       condition.evaluation = Objects.requireNonNullElse(condition.evaluation, evaluation);

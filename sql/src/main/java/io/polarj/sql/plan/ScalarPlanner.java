@@ -2,8 +2,12 @@ package io.polarj.sql.plan;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.AccessType;
+import io.polarj.sql.operator.FilterNode;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
+import io.polarj.sql.operator.ScanNode;
+import io.polarj.sql.operator.join.IndexJoinNode;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.operator.subquery.AdaptiveSubQuery;
 import io.polarj.sql.operator.subquery.KeyedRows;
@@ -15,6 +19,7 @@ import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.join.GroupedSubQuery;
+import io.polarj.sql.plan.join.KeyedSubQuery;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.rel.core.TableScan;
@@ -29,6 +34,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ScalarPlanner {
+  /** If this many runs cost less than all groups, an index finds the rows of a key. */
+  private static final int FEW_RUNS = 8;
+
   private final PlanContext context;
   private final SubQueries subQueries;
   private final RexSubQuery subQuery;
@@ -53,16 +61,24 @@ final class ScalarPlanner {
     if (!FloatingSums.agree(grouped.groups(), perRow.node(), once.node())) {
       return run;
     }
+    boolean readsMost = isTableScan(perRow.node()) || perRow.cost() * FEW_RUNS >= once.cost();
+    Expr lookup =
+        lookup(grouped, once, grouped.mayRaise() && readsMost ? perKey(grouped, perRow, run) : run);
     if (perRow.cost() >= once.cost()) {
       context.explain(subQuery, null, once);
-      return lookup(grouped, once, grouped.mayRaise() ? perKey(grouped, perRow, run) : run);
+      return lookup;
     }
     context.explain(subQuery, perRow, once);
     return new AdaptiveSubQuery(
-        run,
-        lookup(grouped, once, run),
-        context.newSlot(),
-        once.cost() * MembershipPlanner.PROBE_BUDGET);
+        run, lookup, context.newSlot(), once.cost() * MembershipPlanner.PROBE_BUDGET);
+  }
+
+  private static boolean isTableScan(PlanNode node) {
+    return node instanceof ScanNode scan
+        ? scan.access().type() == AccessType.SCAN
+        : !(node instanceof IndexJoinNode)
+            && node.inputs().size() == 1
+            && isTableScan(node.inputs().getFirst());
   }
 
   /** The groups come from more rows, and are computed before the statement could change any. */
@@ -77,32 +93,36 @@ final class ScalarPlanner {
 
   /** {@code otherwise} takes over if a group warns or fails, since no outer row may need it. */
   private Expr lookup(GroupedSubQuery grouped, Planned groups, Expr otherwise) {
-    KeyedRows table = keyed(grouped, groups);
+    KeyedRows table = keyed(grouped.keys(), List.of(), groups);
     int width = grouped.groups().getRowType().getFieldCount();
-    return table.ifUsable(table.single(compile(grouped.value()), width), otherwise);
+    return table.single(compile(grouped.value()), width, otherwise);
   }
 
   /** Hashes the rows once, and evaluates and aggregates those of a key when it is needed. */
   private Expr perKey(GroupedSubQuery grouped, Planned perRow, Expr otherwise) {
-    GroupedSubQuery.PerKey form = grouped.perKey();
+    KeyedSubQuery form = KeyedSubQuery.of(subQuery, grouped, isTableScan(perRow.node()));
     Planned rows = subQueries.plan(form.rows(), Double.POSITIVE_INFINITY);
     if (!FloatingSums.agree(grouped.groups(), perRow.node(), rows.node())) {
       return otherwise;
     }
-    KeyedRows table = keyed(grouped, rows);
+    KeyedRows table = keyed(form.keys(), form.leading(), rows);
     int variable = References.freeVariables(subQuery.rel).keySet().iterator().next();
-    PlanNode arguments = project(table.scan(variable), form.arguments());
+    PlanNode matches = table.scan(variable);
+    for (RexNode condition : form.conditions()) {
+      matches = new FilterNode(matches, compilation().filter(condition), 1);
+    }
+    PlanNode arguments = project(matches, form.arguments());
     PlanNode totals =
         AggregatePlanner.aggregateNode(form.aggregate(), ImmutableBitSet.of(), arguments, 1);
     Planned result = new Planned(project(totals, List.of(form.value())), 1, rows.cost(), false);
     return table.ifUsable(subQueries.rows(subQuery.rel, result).scalar(), otherwise);
   }
 
-  private KeyedRows keyed(GroupedSubQuery grouped, Planned rows) {
-    List<EqualityKey> keys = grouped.keys();
+  private KeyedRows keyed(List<EqualityKey> keys, List<RexNode> leading, Planned rows) {
     return new KeyedRows(
         rows.node(),
         context.newSlot(),
+        leading.stream().map(compilation()::filter).toList(),
         keys.stream().map(key -> key.compileLeft(compilation())).toArray(Expr[]::new),
         keys.stream().map(key -> key.compileRight(compilation())).toArray(Expr[]::new),
         keys.stream().map(EqualityKey::order).toArray(ValueOrder[]::new));

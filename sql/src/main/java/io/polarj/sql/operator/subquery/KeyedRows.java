@@ -7,7 +7,9 @@ import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
+import io.polarj.sql.spill.HashKey;
 import io.polarj.sql.spill.RowMultimap;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +17,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * A hash table of a subquery's rows for all outer rows, which is filled once per execution. It
  * includes rows that no outer row needs, so it is unusable if computing them warns or fails.
+ *
+ * @param leading conditions that precede the keys. A row for which they or its keys warn or fail is
+ *     returned for every outer row, so that the reader raises the same when it tests that row.
  */
 @NullMarked
 public record KeyedRows(
-    PlanNode input, int slot, Expr[] outerKeys, Expr[] innerKeys, ValueOrder[] orders) {
+    PlanNode input,
+    int slot,
+    List<Expr> leading,
+    Expr[] outerKeys,
+    Expr[] innerKeys,
+    ValueOrder[] orders) {
   private static final Object UNUSABLE = new Object();
 
-  /** Evaluates {@code reader}, which may call {@link #of}, if the table is usable. */
+  /** No other key has a single part. */
+  private static final HashKey EVERY_KEY = new HashKey(new Object[] {0L});
+
+  /** Evaluates {@code reader}, which may read a {@link #scan}, if the table is usable. */
   public Expr ifUsable(Expr reader, Expr otherwise) {
     return (row, context) -> {
       Execution execution = (Execution) context.statement();
@@ -33,19 +46,32 @@ public record KeyedRows(
     };
   }
 
-  /** The rows that match an outer row. */
-  public RowSource of(Object[] outerRow, Execution execution) {
-    RowMultimap table = (RowMultimap) Objects.requireNonNull(execution.slot(slot));
+  private RowMultimap table(Execution execution) {
+    return (RowMultimap) Objects.requireNonNull(execution.slot(slot));
+  }
+
+  private int first(Object[] outerRow, Execution execution) {
     Object key = ValueOrder.joinKey(outerRow, outerKeys, orders, execution);
+    return key == null ? RowMultimap.END : table(execution).first(key);
+  }
+
+  /** The rows that can match an outer row, in the order of the input. */
+  private RowSource of(Object[] outerRow, Execution execution) {
+    RowMultimap table = table(execution);
     return new RowSource() {
-      private int position = key == null ? RowMultimap.END : table.first(key);
+      private int position = first(outerRow, execution);
+      private int common = table.first(EVERY_KEY);
 
       @Override
       public Object @Nullable [] next() {
-        if (position == RowMultimap.END) {
+        execution.tick();
+        if (common != RowMultimap.END && (position == RowMultimap.END || common < position)) {
+          Object[] row = table.row(common);
+          common = table.next(common);
+          return row;
+        } else if (position == RowMultimap.END) {
           return null;
         }
-        execution.tick();
         Object[] row = table.row(position);
         position = table.next(position);
         return row;
@@ -57,16 +83,22 @@ public record KeyedRows(
   }
 
   /** Evaluates {@code value} on the only matching row, or on {@code width} NULLs without one. */
-  public Expr single(Expr value, int width) {
-    return (row, context) -> {
-      try (RowSource matches = of(row, (Execution) context.statement())) {
-        return value.eval(
-            Objects.requireNonNullElseGet(matches.next(), () -> new Object[width]), context);
-      }
-    };
+  public Expr single(Expr value, int width, Expr otherwise) {
+    return ifUsable(
+        (row, context) -> {
+          Execution execution = (Execution) context.statement();
+          RowMultimap table = table(execution);
+          if (table.first(EVERY_KEY) != RowMultimap.END) {
+            return otherwise.eval(row, context);
+          }
+          int position = first(row, execution);
+          return value.eval(
+              position == RowMultimap.END ? new Object[width] : table.row(position), context);
+        },
+        otherwise);
   }
 
-  /** Reads the rows that match the current row of a correlation variable. */
+  /** Reads the rows that can match the current row of a correlation variable. */
   public PlanNode scan(int variable) {
     return new PlanNode() {
       @Override
@@ -82,7 +114,7 @@ public record KeyedRows(
   }
 
   private boolean tryFill(RowMultimap table, Execution execution) {
-    DeferredConditions conditions = new DeferredConditions();
+    DeferredConditions conditions = DeferredConditions.forTrial();
     try {
       execution.deferring(conditions, () -> fill(table, execution));
     } catch (SqlException e) {
@@ -101,12 +133,34 @@ public record KeyedRows(
     try (RowSource rows = input.open(execution)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         execution.tick();
-        Object key = ValueOrder.joinKey(row, innerKeys, orders, execution);
+        Object key = keyOf(row, execution);
         if (key != null) {
           table.add(key, row);
         }
       }
     }
     return table;
+  }
+
+  /** Null if no outer row needs the row. */
+  private @Nullable Object keyOf(Object[] row, Execution execution) {
+    DeferredConditions conditions = DeferredConditions.forTrial();
+    try {
+      Object key = execution.deferring(conditions, () -> keyIfWanted(row, execution));
+      return conditions.isEmpty() ? key : EVERY_KEY;
+    } catch (SqlException _) {
+      execution.checkInterrupted();
+      return EVERY_KEY;
+    }
+  }
+
+  private @Nullable Object keyIfWanted(Object[] row, Execution execution) {
+    Object key = ValueOrder.joinKey(row, innerKeys, orders, execution);
+    for (Expr condition : leading) {
+      if (!condition.holds(row, execution)) {
+        return null;
+      }
+    }
+    return key;
   }
 }

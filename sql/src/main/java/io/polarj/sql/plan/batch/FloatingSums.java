@@ -86,7 +86,8 @@ public final class FloatingSums {
               && !access.reverse()
               && (access.partitions() == null
                   || (access.type() == AccessType.SCAN && !access.partitions().ordered()));
-      case BatchNode batches -> aggregatesInTableOrder(batches.root());
+      case BatchNode batches ->
+          batches.root().keepsTableOrder() || aggregatesInTableOrder(batches.root());
       case FilterNode _,
           ConstantFilterNode _,
           ProjectNode _,

@@ -20,6 +20,7 @@ import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.StatementConstant;
+import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
@@ -112,7 +113,7 @@ final class KernelCompiler {
     List<RexNode> quiet = quietPrefix(conditions);
     return new Conjunction(
         Stream.concat(
-                quiet.stream().sorted(Comparator.comparing(this::readsText)),
+                quiet.stream().sorted(Comparator.comparing(QuietConditions::readsText)),
                 conditions.stream().skip(quiet.size()))
             .map(this::field)
             .toList());
@@ -139,32 +140,9 @@ final class KernelCompiler {
   }
 
   private List<RexNode> quietPrefix(List<RexNode> conditions) {
-    return conditions.stream().takeWhile(this::isQuiet).toList();
-  }
-
-  /** Whether no value of a row can make the condition warn or fail. */
-  private boolean isQuiet(RexNode node) {
-    if (!(node instanceof RexCall call)) {
-      return false;
-    }
-    List<RexNode> operands = call.getOperands();
-    if (call.isA(Set.of(SqlKind.AND, SqlKind.OR, SqlKind.NOT))) {
-      return operands.stream().allMatch(this::isQuiet);
-    }
-    boolean tests =
-        Compare.outcomes(call.getKind()) != 0
-            || call.isA(Set.of(SqlKind.LIKE, SqlKind.IS_NULL, SqlKind.IS_NOT_NULL))
-            || call.getOperator() == MySqlFunction.IN_LIST;
-    return tests
-        && operands.stream().allMatch(each -> each instanceof RexInputRef || isConstant(each))
-        && (!readsText(call)
-            || operands.stream().allMatch(each -> MySqlTypes.isString(type(each))));
-  }
-
-  private boolean readsText(RexNode node) {
-    return node instanceof RexCall call
-        ? call.getOperands().stream().anyMatch(this::readsText)
-        : node instanceof RexInputRef && Form.ofColumn(type(node)) == null;
+    return conditions.stream()
+        .takeWhile(each -> QuietConditions.isQuiet(each, this::isConstant))
+        .toList();
   }
 
   private boolean isConstant(RexNode node) {
@@ -186,7 +164,9 @@ final class KernelCompiler {
       return like;
     }
     int fields = compilation.references(node).fields().cardinality();
-    if (!(node instanceof RexCall call) || fields == 0 || (fields == 1 && readsText(call))) {
+    if (!(node instanceof RexCall call)
+        || fields == 0
+        || (fields == 1 && QuietConditions.readsText(call))) {
       return null;
     }
     return switch (call.getKind()) {

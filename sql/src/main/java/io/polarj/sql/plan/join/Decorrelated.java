@@ -109,7 +109,7 @@ public record Decorrelated(RelNode rel, List<EqualityKey> keys, List<RexNode> re
   }
 
   /** The copy keeps the variable by which nested subqueries read the filter's rows. */
-  private static RelNode withConditions(Filter filter, List<RexNode> conditions) {
+  static RelNode withConditions(Filter filter, List<RexNode> conditions) {
     return conditions.isEmpty()
         ? filter.getInput()
         : filter.copy(
@@ -123,13 +123,15 @@ public record Decorrelated(RelNode rel, List<EqualityKey> keys, List<RexNode> re
     return new RexShuttle() {
       @Override
       public RexNode visitInputRef(RexInputRef field) {
-        fields.add(field);
-        return new RexInputRef(fields.size() - 1, field.getType());
+        if (!fields.contains(field)) {
+          fields.add(field);
+        }
+        return new RexInputRef(fields.indexOf(field), field.getType());
       }
     };
   }
 
-  private static RelNode project(RelNode rows, List<RexNode> fields) {
+  static RelNode project(RelNode rows, List<RexNode> fields) {
     return LogicalProject.create(rows, List.of(), fields, (List<String>) null, Set.of());
   }
 }

@@ -10,11 +10,11 @@ import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rex.RexBuilder;
@@ -37,21 +37,12 @@ import org.jspecify.annotations.Nullable;
  * @param keys each has an expression over the outer row on its left, and a field of {@code groups}
  *     on its right
  * @param value the subquery's result, from a row of {@code groups} or else from a row of NULLs
- * @param mayRaise whether an argument or the result can warn or fail for some value
- * @param perKey the same subquery in a form that evaluates nothing for other keys
+ * @param mayRaise whether a condition, a key, an argument or the result can warn or fail for some
+ *     value
  */
 @NullMarked
 public record GroupedSubQuery(
-    Aggregate groups, List<EqualityKey> keys, RexNode value, boolean mayRaise, PerKey perKey) {
-  /**
-   * The subquery as its unevaluated rows, and the steps that remain for those of one key.
-   *
-   * @param rows the keys, and then the fields that the {@code arguments} read
-   * @param arguments the input of {@code aggregate}, from one of the {@code rows}
-   * @param value the subquery's result, from the row of {@code aggregate}
-   */
-  public record PerKey(RelNode rows, List<RexNode> arguments, Aggregate aggregate, RexNode value) {}
-
+    Aggregate groups, List<EqualityKey> keys, RexNode value, boolean mayRaise) {
   /** The aggregates whose result for no rows is NULL, or 0 for COUNT. */
   private static final Set<String> FUNCTIONS =
       Set.of(
@@ -66,16 +57,17 @@ public record GroupedSubQuery(
         || aggregate.getGroupCount() > 0
         || !aggregate.getAggCallList().stream().allMatch(call -> FUNCTIONS.contains(name(call)))
         || !(aggregate.getInput() instanceof Project arguments)
+        || !(arguments.getInput() instanceof Filter filter)
         || !isOwn(arguments)
         || (list != null && !isOwn(list))
         || !Decorrelated.readsOnlyItsOwnRow(query, outer)
         || !Subtree.allowsChoice(query.rel)) {
       return null;
     }
-    Decorrelated rows = Decorrelated.of(arguments.getInput(), arguments.getProjects(), true);
+    Decorrelated rows = Decorrelated.of(withKeysInPlace(filter), arguments.getProjects(), true);
     if (rows == null
         || !rows.residual().isEmpty()
-        || !rows.keys().stream().allMatch(key -> !key.nullSafe() && key.groupsAsItCompares())) {
+        || !rows.keys().stream().allMatch(EqualityKey::groupsAsItCompares)) {
       return null;
     }
     int keys = rows.keys().size();
@@ -90,19 +82,36 @@ public record GroupedSubQuery(
         rows.keys(),
         Conditions.shift(withZeroCounts(result, aggregate), keys),
         !isQuiet(result)
-            || !arguments.getProjects().stream().allMatch(GroupedSubQuery::isQuiet)
-            || aggregate.getAggCallList().stream().anyMatch(call -> convertsText(call, arguments)),
-        perKey(aggregate, arguments, keys, result));
+            || !((Project) rows.rel()).getProjects().stream().allMatch(GroupedSubQuery::isQuiet)
+            || aggregate.getAggCallList().stream().anyMatch(call -> convertsText(call, arguments))
+            || KeyedSubQuery.postponesConditions(filter));
   }
 
-  private static PerKey perKey(Aggregate aggregate, Project arguments, int keys, RexNode result) {
-    List<RexNode> fields = new ArrayList<>();
-    List<RexNode> moved =
-        Decorrelated.appendingTo(fields).apply(arguments.getProjects()).stream()
-            .map(argument -> Conditions.shift(argument, keys))
-            .toList();
-    Decorrelated rows = Objects.requireNonNull(Decorrelated.of(arguments.getInput(), fields, true));
-    return new PerKey(rows.rel(), moved, aggregate, result);
+  /**
+   * Grouping computes a key after all conditions, and would miss its warnings for the rows that
+   * later ones reject. This adds a true condition that computes it in its written place.
+   */
+  private static RelNode withKeysInPlace(Filter filter) {
+    List<RexNode> conditions = new ArrayList<>();
+    List<RexNode> written = Conditions.split(filter.getCondition());
+    for (RexNode condition : written) {
+      EqualityKey key =
+          condition != written.getLast() && LogicalRewrites.plain(condition)
+              ? EqualityKey.of(
+                  condition,
+                  RexUtil::containsCorrelation,
+                  side -> !RexUtil.containsCorrelation(side))
+              : null;
+      if (key != null && !isQuiet(key.right())) {
+        conditions.add(
+            Conditions.call(
+                filter,
+                SqlStdOperatorTable.IS_NOT_DISTINCT_FROM,
+                List.of(key.right(), key.right())));
+      }
+      conditions.add(condition);
+    }
+    return Decorrelated.withConditions(filter, conditions);
   }
 
   private static String name(AggregateCall call) {
