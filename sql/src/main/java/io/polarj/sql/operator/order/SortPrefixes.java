@@ -71,8 +71,8 @@ final class SortPrefixes {
           && (order.unsigned() ? number >= 0 : number != NULL)) {
         numbers[i] = number;
       } else if (value instanceof BigDecimal number
-          && order.shown(number) instanceof BigDecimal shown
-          && shown.precision() <= MAX_LONG_DIGITS) {
+          && order.shown(number).precision() <= MAX_LONG_DIGITS) {
+        BigDecimal shown = order.shown(number);
         scale = shown.scale();
         numbers[i] = shown.scaleByPowerOfTen(scale).longValue();
       } else {
