@@ -8,10 +8,8 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,22 +26,12 @@ interface FileTarget {
 
     void read(long offset, MemorySegment target) throws IOException;
 
-    void append(MemorySegment source) throws IOException;
-
     @Override
     void close() throws IOException;
   }
 
   /** Opens a file. If {@code writable}, a missing file is created. */
   OpenFile open(String path, boolean writable) throws IOException;
-
-  void directory(String path) throws IOException;
-
-  void create(String path) throws IOException;
-
-  void rename(String from, String to) throws IOException;
-
-  void unlink(String path) throws IOException;
 
   /** A volume mounted in this process. */
   static FileTarget library(FileSystem files) {
@@ -68,43 +56,17 @@ interface FileTarget {
           }
 
           @Override
-          public void append(MemorySegment source) throws IOException {
-            file.append(source);
-          }
-
-          @Override
           public void close() throws IOException {
             file.close();
           }
         };
-      }
-
-      @Override
-      public void directory(String path) throws IOException {
-        files.mkdir(path);
-      }
-
-      @Override
-      public void create(String path) throws IOException {
-        files.open(path, Set.of(OpenMode.WRITE, OpenMode.CREATE)).close();
-      }
-
-      @Override
-      public void rename(String from, String to) throws IOException {
-        files.rename(from, to);
-      }
-
-      @Override
-      public void unlink(String path) throws IOException {
-        files.unlink(path);
       }
     };
   }
 
   /**
    * A host directory. Set {@code synced} unless its mount caches nothing: files are then opened
-   * with O_DIRECT, each write is followed by fdatasync, and each namespace change by an fsync of
-   * the directory.
+   * with O_DIRECT, and each write is followed by fdatasync.
    */
   static FileTarget directory(Path root, boolean synced) {
     return new FileTarget() {
@@ -120,14 +82,6 @@ interface FileTarget {
         return FileChannel.open(at(path), options);
       }
 
-      private void syncParent(String path) throws IOException {
-        if (synced) {
-          try (FileChannel parent = FileChannel.open(at(path).getParent())) {
-            parent.force(true);
-          }
-        }
-      }
-
       @Override
       public OpenFile open(String path, boolean writable) throws IOException {
         FileChannel file =
@@ -138,26 +92,18 @@ interface FileTarget {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.CREATE)
                 : channel(path, StandardOpenOption.READ);
-        FileChannel end = writable ? channel(path, StandardOpenOption.APPEND) : null;
+
         return new OpenFile() {
-          private void writeAll(FileChannel to, long offset, MemorySegment source)
-              throws IOException {
-            ByteBuffer bytes = source.asByteBuffer();
-            while (bytes.hasRemaining()) {
-              if (offset < 0) {
-                to.write(bytes);
-              } else {
-                to.write(bytes, offset + bytes.position());
-              }
-            }
-            if (synced) {
-              to.force(false);
-            }
-          }
 
           @Override
           public void write(long offset, MemorySegment source) throws IOException {
-            writeAll(file, offset, source);
+            ByteBuffer bytes = source.asByteBuffer();
+            while (bytes.hasRemaining()) {
+              file.write(bytes, offset + bytes.position());
+            }
+            if (synced) {
+              file.force(false);
+            }
           }
 
           @Override
@@ -169,42 +115,10 @@ interface FileTarget {
           }
 
           @Override
-          public void append(MemorySegment source) throws IOException {
-            writeAll(end, -1, source);
-          }
-
-          @Override
           public void close() throws IOException {
             file.close();
-            if (end != null) {
-              end.close();
-            }
           }
         };
-      }
-
-      @Override
-      public void directory(String path) throws IOException {
-        Files.createDirectory(at(path));
-        syncParent(path);
-      }
-
-      @Override
-      public void create(String path) throws IOException {
-        Files.createFile(at(path));
-        syncParent(path);
-      }
-
-      @Override
-      public void rename(String from, String to) throws IOException {
-        Files.move(at(from), at(to), StandardCopyOption.ATOMIC_MOVE);
-        syncParent(to);
-      }
-
-      @Override
-      public void unlink(String path) throws IOException {
-        Files.delete(at(path));
-        syncParent(path);
       }
     };
   }

@@ -1,7 +1,6 @@
 package io.polarj.bench.storage;
 
 import io.polarj.bench.storage.DisturbedNetwork.Disturbance;
-import io.polarj.bench.storage.StorageStack.Loops;
 import io.polarj.pfs.polarswitch.PolarSwitch;
 import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.disk.Directories;
@@ -139,10 +138,9 @@ public final class OrderBench {
     RaftSettings strict = parallel.with(builder -> builder.inOrder = true);
     Path one = Files.createTempDirectory(directory, "parallel");
     Path two = Files.createTempDirectory(directory, "strict");
-    try (StorageStack first =
-            new StorageStack(one, disks, Loops.ALL_APART, 1, wiring(scenario, port), parallel);
+    try (StorageStack first = new StorageStack(one, disks, 1, wiring(scenario, port), parallel);
         StorageStack second =
-            new StorageStack(two, disks, Loops.ALL_APART, 1, wiring(scenario, port + 10), strict)) {
+            new StorageStack(two, disks, 1, wiring(scenario, port + 10), strict)) {
       measure(first.volume(), DEPTHS[DEPTHS.length - 1], COMPILE_NANOS);
       measure(second.volume(), DEPTHS[DEPTHS.length - 1], COMPILE_NANOS);
       for (int depth : DEPTHS) {

@@ -120,7 +120,6 @@ public final class TransferBench {
     return FileLoad.run(
         load.jobs,
         time.toNanos(),
-        Long.MAX_VALUE,
         (job, step) -> {
           int own =
               load.sequential ? (int) (step % perJob) : ThreadLocalRandom.current().nextInt(perJob);
