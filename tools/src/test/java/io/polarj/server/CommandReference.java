@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -145,7 +146,9 @@ final class CommandReference {
     String value = String.valueOf(argument.defaultValueString()).replaceAll("[\\[\\]{} ]", "");
     boolean hasDefault = argument.arity().max() > 0 && !value.matches("|null");
     return Markdown.text(
-        hasDefault && argument.command().usageMessage().showDefaultValues()
+        hasDefault
+                && (argument.showDefaultValue() == Visibility.ALWAYS
+                    || argument.command().usageMessage().showDefaultValues())
             ? help + " Default: `" + value + "`."
             : help);
   }

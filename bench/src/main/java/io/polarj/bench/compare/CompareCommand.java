@@ -129,7 +129,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Mixin private ClientOptions client;
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     Arguments arguments = new Arguments(spec.commandLine());
     List<Target> targets = servers.targets(client, arguments);
     Selection workloads = workloads(arguments);
@@ -183,15 +183,17 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private void measure(List<Target> targets, Selection workloads, Comparison comparison)
-      throws SQLException, InterruptedException {
-    for (Target target : targets) {
-      comparison.servers().add(target.open());
-    }
-    Capacity.describe(comparison.servers()).forEach(System.out::println);
-    Settling settling = new Settling(targets, comparison.method().settleSeconds(), System.out);
-    TestData data = new TestData(targets, workloads.datasets(), reuse, System.out);
-    comparison.loads().addAll(data.load(client.seed(), settling));
-    Rounds rounds = new Rounds(targets, comparison.method(), settling, System.out);
+      throws IOException, SQLException, InterruptedException {
+    Harness harness =
+        Harness.prepare(
+            targets,
+            workloads.datasets(),
+            reuse,
+            comparison.method().settleSeconds(),
+            client.seed());
+    comparison.servers().addAll(harness.servers());
+    comparison.loads().addAll(harness.loads());
+    Rounds rounds = new Rounds(harness, comparison.method(), System.out);
     for (Workload workload : workloads.throughput()) {
       for (int threads : threadCounts) {
         comparison.results().add(rounds.measure(workload, threads));
@@ -210,9 +212,9 @@ public final class CompareCommand implements Callable<Integer> {
         comparison.space().add(Space.measure(target, tables));
       }
     }
-    comparison.problems().addAll(data.violations());
+    comparison.problems().addAll(harness.data().violations());
     if (!reuse && comparison.problems().isEmpty()) {
-      data.dropLoaded();
+      harness.data().dropLoaded();
     }
   }
 

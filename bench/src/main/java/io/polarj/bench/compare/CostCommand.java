@@ -10,10 +10,8 @@ import io.polarj.bench.sysbench.SysbenchOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
@@ -35,8 +33,6 @@ import picocli.CommandLine.Spec;
       "Counts CPU time by role, context switches and disk I/O over all of a server's processes."
     })
 public final class CostCommand implements Callable<Integer> {
-  private static final int MAX_WARMUP_SECONDS = 600;
-  private static final int SETTLE_SECONDS = 30;
 
   @SuppressWarnings("NullAway.Init") // Injected by picocli.
   @Spec
@@ -61,25 +57,7 @@ public final class CostCommand implements Callable<Integer> {
   @Option(names = "--threads", paramLabel = "N", description = "Client threads (default: 16).")
   private int threads = 16;
 
-  @Option(
-      names = "--time",
-      paramLabel = "SECONDS",
-      description = "Duration of each measurement (default: 120).")
-  private int seconds = Conditions.SUSTAINED_SECONDS;
-
-  @Option(
-      names = "--warmup",
-      paramLabel = "SECONDS",
-      description = "Minimum duration of the warm-up (default: 20).")
-  private @Nullable Integer warmupSeconds;
-
-  @Option(
-      names = "--max-warmup",
-      paramLabel = "SECONDS",
-      description =
-          "Extend the warm-up until flushing, purge and compaction run, up to this duration"
-              + " (default: 600; no extension with --warmup).")
-  private @Nullable Integer maxWarmupSeconds;
+  @Mixin private DurationOptions durations = new DurationOptions();
 
   @Option(
       names = "--counters",
@@ -146,23 +124,22 @@ public final class CostCommand implements Callable<Integer> {
     arguments.check(
         names.contains(name),
         "--workloads: '" + name + "' is not one of " + String.join(", ", names));
-    int minWarmup = Objects.requireNonNullElse(warmupSeconds, Conditions.MIN_WARMUP_SECONDS);
-    int maxWarmup =
-        Objects.requireNonNullElse(
-            maxWarmupSeconds, warmupSeconds == null ? MAX_WARMUP_SECONDS : minWarmup);
+
     return new CostRun.Plan(
         available.get(names.indexOf(name)),
         arguments.atLeast(1, threads, "--threads"),
-        arguments.atLeast(0, minWarmup, "--warmup"),
-        arguments.atLeast(minWarmup, maxWarmup, "--max-warmup"),
-        arguments.atLeast(1, seconds, "--time"),
+        durations.minWarmupSeconds(arguments),
+        durations.maxWarmupSeconds(/* extendsByDefault= */ true, arguments),
+        durations.seconds(arguments),
         counters);
   }
 
   private void checkPair(List<Deployment> deployments, Arguments arguments) {
     arguments.check(deployments.size() == 2, "--paired needs exactly two servers");
     arguments.atLeast(
-        PairedRatio.MIN_BLOCKS * PairedRatio.BLOCK_SECONDS, seconds, "With --paired, --time");
+        PairedRatio.MIN_BLOCKS * PairedRatio.BLOCK_SECONDS,
+        durations.seconds(arguments),
+        "With --paired, --time");
     List<Long> first = deployments.getFirst().processes().pids();
     List<Long> second = deployments.getLast().processes().pids();
     long own = ProcessHandle.current().pid();
@@ -176,31 +153,25 @@ public final class CostCommand implements Callable<Integer> {
   private void measure(List<Deployment> deployments, List<CostRun.Plan> plans, CostLog log)
       throws IOException, SQLException, InterruptedException {
     List<Target> targets = deployments.stream().map(Deployment::target).toList();
-    List<Comparison.Server> configurations = new ArrayList<>();
-    for (Target target : targets) {
-      configurations.add(target.open());
-    }
-    Capacity.describe(configurations).forEach(System.out::println);
-    Settling settling = new Settling(targets, paired ? 0 : SETTLE_SECONDS, System.out);
     List<Dataset> datasets =
         plans.stream().map(plan -> plan.workload().dataset()).distinct().toList();
-    TestData data = new TestData(targets, datasets, reuse, System.out);
-    data.load(client.seed(), settling);
+    Harness harness =
+        Harness.prepare(
+            targets, datasets, reuse, paired ? 0 : Harness.SETTLE_SECONDS, client.seed());
     for (CostRun.Plan plan : plans) {
       CostRuns runs = new CostRuns(plan);
       if (paired) {
         System.out.println("Running " + plan.workload().name() + " on both servers");
         log.addAll(runs.paired(deployments.getFirst(), deployments.getLast()));
-        continue;
-      }
-      for (Deployment deployment : deployments) {
-        settling.before(deployment.target());
-        System.out.println("Running " + plan.workload().name() + " on " + deployment.name());
-        log.addAll(runs.alone(deployment));
+      } else {
+        harness.inTurn(target -> {
+          System.out.println("Running " + plan.workload().name() + " on " + target.name());
+          log.addAll(runs.alone(deployments.get(targets.indexOf(target))));
+        });
       }
     }
     if (!reuse) {
-      data.dropLoaded();
+      harness.data().dropLoaded();
     }
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.bench.compare.Comparison.Series;
 import io.polarj.bench.jdbc.RunPlan;
 import io.polarj.bench.jdbc.Workload;
 import io.polarj.bench.jdbc.Workload.Measurement;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,21 +18,22 @@ import java.util.Map;
  * Measures a workload on one target at a time. The targets alternate in every round, so that a
  * drift in the machine's speed affects all of them. Within a round they receive the same seed.
  */
-record Rounds(List<Target> targets, Comparison.Method method, Settling settling, PrintStream out) {
+record Rounds(Harness harness, Comparison.Method method, PrintStream out) {
   private record Round(Measurement measurement, Conditions conditions) {}
 
   Comparison.Result measure(Workload workload, int threads)
-      throws SQLException, InterruptedException {
+      throws IOException, SQLException, InterruptedException {
     Map<Target, List<Measurement>> measured = new HashMap<>();
     Map<Target, List<Conditions>> conditions = new HashMap<>();
-    for (int number = 1; number <= method.rounds(); number++) {
-      for (Target target : targets) {
-        settling.before(target);
+    List<Target> targets = harness.targets();
+    for (int done = 0; done < method.rounds(); done++) {
+      int number = done + 1;
+      harness.inTurn(target -> {
         Round round = run(workload, target, threads, number);
         print(workload, target, threads, number, round);
         measured.computeIfAbsent(target, _ -> new ArrayList<>()).add(round.measurement());
         conditions.computeIfAbsent(target, _ -> new ArrayList<>()).add(round.conditions());
-      }
+      });
     }
     List<Measurement> baseline = measured.get(targets.getFirst());
     List<Series> series =

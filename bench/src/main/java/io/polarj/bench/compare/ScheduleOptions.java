@@ -4,19 +4,14 @@ import io.polarj.bench.jdbc.Arguments;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command-line options for the number and duration of a comparison's runs. */
 final class ScheduleOptions {
   private static final int BURST_ROUNDS = 3;
-  private static final int MAX_WARMUP_SECONDS = 600;
-  private static final int SETTLE_SECONDS = 30;
 
-  @Option(
-      names = "--time",
-      paramLabel = "SECONDS",
-      description = "Duration of each run (default: 120). Shorter runs are bursts.")
-  private int seconds = Conditions.SUSTAINED_SECONDS;
+  @Mixin private DurationOptions durations = new DurationOptions();
 
   @Option(
       names = "--rounds",
@@ -27,20 +22,6 @@ final class ScheduleOptions {
   private Integer rounds;
 
   @Option(
-      names = "--warmup",
-      paramLabel = "SECONDS",
-      description = "Minimum duration of the warm-up (default: 20).")
-  private Integer warmupSeconds;
-
-  @Option(
-      names = "--max-warmup",
-      paramLabel = "SECONDS",
-      description =
-          "Extend the warm-up until flushing, purge and compaction run, up to this duration"
-              + " (default: 600; no extension for bursts or with --warmup).")
-  private Integer maxWarmupSeconds;
-
-  @Option(
       names = "--settle",
       paramLabel = "SECONDS",
       description =
@@ -49,11 +30,8 @@ final class ScheduleOptions {
   private Integer settleSeconds;
 
   Comparison.Method method(boolean throughput, boolean prepared, long seed, Arguments arguments) {
-    boolean sustained = throughput && seconds >= Conditions.SUSTAINED_SECONDS;
-    int minWarmup = Objects.requireNonNullElse(warmupSeconds, Conditions.MIN_WARMUP_SECONDS);
-    int maxWarmup =
-        Objects.requireNonNullElse(
-            maxWarmupSeconds, sustained && warmupSeconds == null ? MAX_WARMUP_SECONDS : minWarmup);
+    boolean sustained = throughput && durations.seconds(arguments) >= Conditions.SUSTAINED_SECONDS;
+
     String machine =
         "%s %s with %d processors, Java %s"
             .formatted(
@@ -66,13 +44,13 @@ final class ScheduleOptions {
         machine,
         arguments.atLeast(
             1, Objects.requireNonNullElse(rounds, sustained ? 1 : BURST_ROUNDS), "--rounds"),
-        arguments.atLeast(0, minWarmup, "--warmup"),
-        arguments.atLeast(minWarmup, maxWarmup, "--max-warmup"),
+        durations.minWarmupSeconds(arguments),
+        durations.maxWarmupSeconds(sustained, arguments),
         arguments.atLeast(
             0,
-            Objects.requireNonNullElse(settleSeconds, sustained ? SETTLE_SECONDS : 0),
+            Objects.requireNonNullElse(settleSeconds, sustained ? Harness.SETTLE_SECONDS : 0),
             "--settle"),
-        arguments.atLeast(1, seconds, "--time"),
+        durations.seconds(arguments),
         prepared,
         seed);
   }

@@ -24,7 +24,7 @@ public final class Background {
   static final String OWN_GROUP = "polarj.own.group";
 
   /** For a job: it halts when its standard input closes, as it does if the parent is killed. */
-  static final String ENDS_WITH_PARENT = "polarj.ends.with.parent";
+  public static final String ENDS_WITH_PARENT = "polarj.ends.with.parent";
 
   private static final Logger LOG = LoggerFactory.getLogger(Background.class);
   private static final String OUTPUT = "polarj.output";

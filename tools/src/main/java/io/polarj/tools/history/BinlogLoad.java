@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Writes transactions to MySQL whose loss or repetition no later one can hide. Each appends rows to
  * a table without a key, and the DDL swaps two such tables.
  */
-final class BinlogLoad implements AutoCloseable {
+final class BinlogLoad {
   static final String DATABASE = "chain";
 
   private static final int ACCOUNTS = 16;
@@ -189,10 +189,5 @@ final class BinlogLoad implements AutoCloseable {
   void stop() {
     stopped = true;
     writer.join();
-  }
-
-  @Override
-  public void close() {
-    stopped = true;
   }
 }

@@ -1,5 +1,8 @@
 package io.polarj.tools.history;
 
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.campaign.Round;
+import io.polarj.tools.campaign.Workload;
 import io.polarj.tools.support.Waits;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,18 +15,20 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * One client with bulk DML, rollbacks and online DDL. Every statement keeps the row count and the
  * sum of {@code n}, so a partial one shows in {@link #contents}.
  */
-final class BulkLoad implements AutoCloseable {
+final class BulkLoad implements Workload {
   private static final int ROWS = 8192;
   private static final int SLICE = 2048;
   private static final Set<Integer> OUT_OF_SPACE = Set.of(1021, 1114);
   private static final Duration THINK_TIME = Duration.ofMillis(100);
 
   private final int port;
+  private final StatusWatch status;
   private final Random random;
   private final Thread thread;
   private final Queue<Long> failureNanos = new ConcurrentLinkedQueue<>();
@@ -37,7 +42,8 @@ final class BulkLoad implements AutoCloseable {
     }
   }
 
-  BulkLoad(int port, long seed) throws SQLException {
+  BulkLoad(int port, long seed, StatusWatch status) throws SQLException {
+    this.status = status;
     this.port = port;
     random = new Random(seed);
     execute(
@@ -88,15 +94,42 @@ final class BulkLoad implements AutoCloseable {
     }
   }
 
+  @Override
+  public void injected(Round round, Fault fault) {
+    if (fault.target() == Fault.Target.SPACE) {
+      await(
+          "inserts are not refused, or status does not report it",
+          () -> insertIsRefused() && !status.writable());
+    }
+  }
+
   /** Ends an out-of-space state with SQL alone. */
-  void dropFiller() {
+  @Override
+  public void ended(Fault fault) {
+    if (fault.target() == Fault.Target.SPACE) {
+      await("DROP TABLE fails", () -> attempt("DROP TABLE IF EXISTS trial.filler") == 0);
+    }
+  }
+
+  @Override
+  public void awaitProgress() {
+    long before = statements.get();
+    await("bulk statements keep failing", () -> statements.get() > before);
+  }
+
+  @Override
+  public void finish() {
+    System.out.println(statements + " bulk statements");
+  }
+
+  private void await(String failure, BooleanSupplier condition) {
     Waits.until(
-        () -> "DROP TABLE fails: " + lastError,
-        () -> attempt("DROP TABLE IF EXISTS trial.filler") == 0);
+        () -> "%s; last bulk error: %s; status: %s".formatted(failure, lastError, status),
+        condition);
   }
 
   /** Adds a megabyte to a table of its own, and returns whether that ran out of space. */
-  boolean insertIsRefused() {
+  private boolean insertIsRefused() {
     return OUT_OF_SPACE.contains(
         attempt(
             "CREATE TABLE IF NOT EXISTS trial.filler (b LONGBLOB)",
@@ -139,16 +172,8 @@ final class BulkLoad implements AutoCloseable {
     }
   }
 
-  long statements() {
-    return statements.get();
-  }
-
   List<Long> failureNanos() {
     return List.copyOf(failureNanos);
-  }
-
-  String lastError() {
-    return lastError;
   }
 
   @Override

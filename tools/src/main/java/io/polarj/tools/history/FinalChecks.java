@@ -8,6 +8,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.campaign.Archive;
 import io.polarj.tools.site.Site;
 import io.polarj.tools.site.SiteHost;
 import io.polarj.tools.support.Commands;
@@ -81,11 +82,9 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
     long lsn = clients.lists().durableLsn();
     try (TopologyConnection topology = RemoteCtrl.topology(data);
         StatusWatch status = new StatusWatch(data, topology)) {
-      Waits.until(
-          () -> "the archive does not catch up: " + status,
-          () -> status.detail("archived_lsn").map(Long::valueOf).orElse(0L) >= lsn);
-      Waits.until(
-          () -> "the scheduled backups do not succeed: " + status,
+      status.awaitArchived(lsn);
+      status.await(
+          "the scheduled backups do not succeed",
           () -> isBackedUp(status, Duration.ofNanos(System.nanoTime() - sinceNanos)));
     }
   }

@@ -1,20 +1,17 @@
 package io.polarj.tools.history;
 
-import io.polarj.platform.disk.Directories;
 import io.polarj.platform.net.Address;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
-import io.polarj.server.cluster.OfflineEngine;
-import io.polarj.server.cluster.TopologyConnection;
-import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.role.Networks;
 import io.polarj.server.standby.StandbySetup;
-import io.polarj.tools.history.ClientThreads.Client;
+import io.polarj.tools.campaign.Archive;
+import io.polarj.tools.campaign.Campaign;
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.campaign.FaultDeck;
+import io.polarj.tools.campaign.OneHost;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,9 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,21 +40,10 @@ public final class HistoryCommand implements Callable<Integer> {
   private static final int STANDBY_PORT_OFFSET = 50;
   private static final Duration READ_INTERVAL = Duration.ofMillis(40);
 
-  /** Small redo files make every few rounds cross a file boundary and a checkpoint. */
-  private static final Map<String, String> SETTINGS =
-      Map.of(
-          "volume.size",
-          "1G",
-          "chunk.size",
-          "256M",
-          "disk.size",
-          "2G",
-          "disk.wal.size",
-          "64M",
-          "redo.file.size",
-          "4M",
-          "redo.age.max",
-          "32M");
+  private static final int FAULT_MILLIS = 3_000;
+  private static final Set<Fault> FAILOVERS = Set.of(Fault.KILL, Fault.FREEZE, Fault.SWITCHOVER);
+
+  private record Contents(Map<Long, List<Long>> lists, BulkLoad.Contents bulk) {}
 
   @Option(names = "--rounds", paramLabel = "N", description = "Number of rounds of faults.")
   private int rounds = 12;
@@ -74,29 +60,15 @@ public final class HistoryCommand implements Callable<Integer> {
       description = "Milliseconds between a writer's transactions.")
   private int thinkMillis = 10;
 
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      description = "The primary's port. The standby's is 50 higher.")
-  private int port = 24300;
+  @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
-  @Option(names = "--no-standby", description = "Run without a standby cluster.")
+  @Option(
+      names = "--no-standby",
+      description = "Run without the standby cluster, whose port is 50 above --port.")
   private boolean noStandby;
 
   @Option(names = "--xengine", description = "Keep the lists in an XENGINE table.")
   private boolean xengine;
-
-  @Option(
-      names = "--in",
-      paramLabel = "DIR",
-      description = "Parent of the temporary data directory.")
-  private Path in = Path.of(".");
-
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description = "A setting as KEY=VALUE. May be repeated.")
-  private Map<String, String> overrides = new TreeMap<>();
 
   @Option(
       names = "--faults",
@@ -119,41 +91,89 @@ public final class HistoryCommand implements Callable<Integer> {
   private int maxCommitSeconds = 5;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     if (rounds < 1 || writers < 1 || readers < 1 || maxCommitSeconds < 1 || thinkMillis < 0) {
       throw new StartException(
           "--rounds, --writers, --readers and --max-commit must be at least 1, and --think at least 0");
     }
     Set<Fault> faults =
-        FaultDeck.parse(Fault.class, Objects.requireNonNullElse(faultNames, List.of()));
-    if (!Files.isDirectory(in)) {
-      throw new StartException("there is no directory " + in);
-    }
-    Path root = Files.createTempDirectory(in.toAbsolutePath(), "polarj-history");
-    Path data = root.resolve("source");
-    Archive archive = new Archive(root.resolve("archive"));
-    try (ServerFaults servers = new ServerFaults(data)) {
-      configure(data, faults.isEmpty() ? Map.of() : faultSettings(archive));
-      if (faults.stream().anyMatch(Fault::needsMounts)) {
-        servers.mountDisks();
-      }
-      Optional<Contents> archived;
-      try (Cluster _ = new ClusterStart(data, readers, port, true).run(_ -> {});
-          Cluster _ =
-              noStandby ? null : startStandby(configure(root.resolve("standby"), Map.of()))) {
-        archived =
-            run(data, Round.plan(faults, faults.isEmpty() ? 0 : rounds, seed), servers, archive);
-      }
-      requireEmpty(OfflineEngine.check(data, ClusterIdentity.read(data), Settings.read(data)));
-      if (archived.isPresent()) {
-        checkRestore(archive, root.resolve("restored"), archived.get());
-      }
-    } catch (StartException | SQLException e) {
-      throw new StartException(e.getMessage() + "\nThe data and logs are kept in " + root, e);
-    }
-    Directories.delete(root);
+        Fault.parse(Objects.requireNonNullElse(faultNames, List.of()), OneHost.FAULTS);
+    workspace.use(root -> run(root, faults));
     System.out.println("no anomalies: nothing lost, no second writer, no stale strict read");
     return 0;
+  }
+
+  private void run(Path root, Set<Fault> faults) throws IOException {
+    Map<String, String> settings =
+        workspace.settings(faults.isEmpty() ? Map.of() : faultSettings(Archive.in(root)));
+    try (OneHost host = new OneHost(root, workspace.port(), readers, settings)) {
+      if (faults.contains(Fault.FULL_DISK) || faults.contains(Fault.FULL_DISKS)) {
+        host.mountDisks();
+      }
+      Campaign.run(
+          host,
+          seed,
+          faults.isEmpty()
+              ? campaign -> timeFailovers(campaign, host, root)
+              : campaign -> combineFaults(campaign, host, root, faults));
+    }
+  }
+
+  private void timeFailovers(Campaign campaign, OneHost host, Path root) throws IOException {
+    try (Cluster _ = noStandby ? null : startStandby(root)) {
+      NodeClients clients = campaign.add(startClients());
+      campaign.add(new FailoverTimes(host.topology(), clients));
+      campaign.play(
+          new FaultDeck(FAILOVERS, seed).inTurn().limit(rounds).map(round -> round.lasting(0, 0)));
+    }
+    host.stopAndCheck();
+  }
+
+  private void combineFaults(Campaign campaign, OneHost host, Path root, Set<Fault> faults)
+      throws IOException, SQLException {
+    Archive archive = Archive.in(root);
+    try (Cluster _ = noStandby ? null : startStandby(root)) {
+      ListAppendClients lists = campaign.add(startClients()).lists();
+      StatusWatch status = campaign.add(new StatusWatch(host.data(), host.topology()));
+      BulkLoad bulk = campaign.add(new BulkLoad(workspace.port(), seed, status));
+      campaign.add(
+          new AvailabilityChecks(
+              host.data(), lists.history(), bulk, status, Duration.ofSeconds(maxCommitSeconds)));
+      campaign.add(new Backups(host.data(), archive, lists, status));
+      campaign.play(
+          new FaultDeck(faults, seed)
+              .overlapping()
+              .limit(rounds)
+              .map(round -> round.lasting(FAULT_MILLIS, FAULT_MILLIS)));
+    }
+    Contents archived = contents();
+    host.stopAndCheck();
+    checkRestore(archive, root.resolve("restored"), archived);
+  }
+
+  private Cluster startStandby(Path root) throws IOException {
+    int port = workspace.port();
+    Path data = Workspace.configure(root.resolve("standby"), workspace.settings(OneHost.SETTINGS));
+    StandbySetup setup = new StandbySetup(new Address("127.0.0.1", port), false, _ -> {});
+    return new ClusterStart(data, 0, port + STANDBY_PORT_OFFSET, false, Optional.of(setup))
+        .run(_ -> {});
+  }
+
+  private NodeClients startClients() {
+    int port = workspace.port();
+    ListAppendClients clients = new ListAppendClients(SqlPort.local(port), xengine);
+    for (int i = 0; i < writers; i++) {
+      clients.writeToPrimary(SqlPort.local(port), Duration.ofMillis(thinkMillis));
+    }
+    for (int node = 0; node <= readers; node++) {
+      String role = node == 0 ? "the primary" : "a replica";
+      clients.readFrom(role, SqlPort.local(port + node), READ_INTERVAL);
+      clients.readColumnsFrom(role, SqlPort.local(port + node), READ_INTERVAL);
+    }
+    if (!noStandby) {
+      clients.readFrom("the standby", SqlPort.local(port + STANDBY_PORT_OFFSET), READ_INTERVAL);
+    }
+    return new NodeClients(clients);
   }
 
   /**
@@ -169,103 +189,22 @@ public final class HistoryCommand implements Callable<Integer> {
         "backup.archive", archive.directory().toString());
   }
 
-  private Cluster startStandby(Path data) {
-    StandbySetup setup = new StandbySetup(new Address("127.0.0.1", port), false, _ -> {});
-    return new ClusterStart(data, 0, port + STANDBY_PORT_OFFSET, false, Optional.of(setup))
-        .run(_ -> {});
-  }
-
-  private Path configure(Path data, Map<String, String> additions) throws IOException {
-    Map<String, String> settings = new TreeMap<>(SETTINGS);
-    settings.putAll(additions);
-    settings.putAll(overrides);
-    Files.write(
-        Files.createDirectory(data).resolve(Settings.FILE),
-        settings.entrySet().stream().map(Object::toString).toList());
-    return data;
-  }
-
-  /** Without a plan, only replaces the primary. Otherwise returns what the archive must hold. */
-  private Optional<Contents> run(Path data, List<Round> plan, ServerFaults servers, Archive archive)
-      throws SQLException, IOException {
-    ClusterIdentity cluster = ClusterIdentity.read(data);
-    ListAppendClients clients = new ListAppendClients(SqlPort.local(port), xengine);
-    try (clients;
-        TopologyConnection topology =
-            new TopologyConnection(cluster, Networks.separate(cluster, Settings.read(data)))) {
-      for (int i = 0; i < writers; i++) {
-        clients.writeToPrimary(SqlPort.local(port), Duration.ofMillis(thinkMillis));
-      }
-      clients.readFrom("the primary", SqlPort.local(port), READ_INTERVAL);
-      clients.readColumnsFrom("the primary", SqlPort.local(port), READ_INTERVAL);
-      for (int replica = 1; replica <= readers; replica++) {
-        clients.readFrom("a replica", SqlPort.local(port + replica), READ_INTERVAL);
-        clients.readColumnsFrom("a replica", SqlPort.local(port + replica), READ_INTERVAL);
-      }
-      if (!noStandby) {
-        clients.readFrom("the standby", SqlPort.local(port + STANDBY_PORT_OFFSET), READ_INTERVAL);
-      }
-      if (plan.isEmpty()) {
-        new FailoverRounds(topology, clients).run(rounds);
-      } else {
-        try (BulkLoad bulk = new BulkLoad(port, seed);
-            FaultRounds faults =
-                new FaultRounds(
-                    data,
-                    topology,
-                    clients,
-                    bulk,
-                    servers,
-                    archive,
-                    Duration.ofSeconds(maxCommitSeconds))) {
-          faults.run(plan);
-        }
-      }
-    }
-    check(clients);
-    return plan.isEmpty() ? Optional.empty() : Optional.of(contents());
-  }
-
-  private record Contents(Map<Long, List<Long>> lists, BulkLoad.Contents bulk) {}
-
   private Contents contents() throws SQLException {
-    BulkLoad.Contents bulk = BulkLoad.contents(port);
+    BulkLoad.Contents bulk = BulkLoad.contents(workspace.port());
     if (!bulk.consistent()) {
       throw new StartException("a bulk statement was applied in part: " + bulk);
     }
-    return new Contents(ListAppendClients.contents(SqlPort.local(port)), bulk);
+    return new Contents(ListAppendClients.contents(SqlPort.local(workspace.port())), bulk);
   }
 
   private void checkRestore(Archive archive, Path data, Contents expected)
       throws IOException, SQLException {
     archive.restoreInto(data);
-    try (Cluster _ = new ClusterStart(data, 0, port, false).run(_ -> {})) {
+    try (Cluster _ = new ClusterStart(data, 0, workspace.port(), false).run(_ -> {})) {
       if (!contents().equals(expected)) {
         throw new StartException("the restored database differs from its source");
       }
     }
     System.out.println("the restored database equals its source");
-  }
-
-  private void check(ListAppendClients clients) {
-    System.out.printf(
-        "%d commits, %d reads; load average %.1f on %d cores%n",
-        clients.commits(),
-        clients.history().reads().size(),
-        ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
-        Runtime.getRuntime().availableProcessors());
-    clients.printErrors();
-    Map<Long, List<Long>> lists = clients.check();
-    for (SqlPort other : clients.readers().stream().map(Client::port).distinct().toList()) {
-      if (!ListAppendClients.contents(other).equals(lists)) {
-        throw new StartException("the node at " + other + " differs from the primary");
-      }
-    }
-  }
-
-  private static void requireEmpty(List<String> findings) {
-    if (!findings.isEmpty()) {
-      throw new StartException("anomalies found:\n" + String.join("\n", findings));
-    }
   }
 }

@@ -1,8 +1,13 @@
 package io.polarj.tools.history;
 
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.campaign.Round;
+import io.polarj.tools.campaign.ThreeHosts;
+import io.polarj.tools.campaign.Workload;
 import io.polarj.tools.history.ClientThreads.Client;
 import io.polarj.tools.site.Site;
 import io.polarj.tools.site.SiteHost;
+import io.polarj.tools.support.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,22 +16,27 @@ import org.jspecify.annotations.NullMarked;
 
 /** List-append clients on the proxy, the primary's port and the replica's port of every host. */
 @NullMarked
-final class HostClients {
+final class HostClients implements Workload {
   /** The longest time between two successes of a client. */
-  record Pause(Client client, Duration length) {
+  private record Pause(Client client, Duration length) {
     @Override
     public String toString() {
       return length.toMillis() + " ms";
     }
   }
 
+  private final ThreeHosts hosts;
+  private final PauseLimit pauses;
   private final String password;
   private final ListAppendClients lists;
   private final List<Client> proxyWriters = new ArrayList<>();
   private final List<Client> proxyReaders = new ArrayList<>();
   private final List<Client> probes = new ArrayList<>();
 
-  HostClients(Site site, Duration thinkTime, boolean lsm) {
+  HostClients(ThreeHosts hosts, Duration thinkTime, boolean lsm, PauseLimit pauses) {
+    this.hosts = hosts;
+    this.pauses = pauses;
+    Site site = hosts.site();
     password = site.rootPassword();
     lists = new ListAppendClients(port(site.hosts().getFirst(), Site.PORT), lsm);
     for (SiteHost host : site.hosts()) {
@@ -48,22 +58,60 @@ final class HostClients {
     return lists;
   }
 
-  /** Waits until the proxies of these hosts serve reads and writes. */
-  void awaitService(List<SiteHost> hosts, boolean sharedRows) {
-    List<Client> clients = new ArrayList<>(on(hosts, probes));
-    clients.addAll(on(hosts, proxyReaders));
-    if (sharedRows) {
-      clients.addAll(on(hosts, proxyWriters));
+  @Override
+  public void beforeFaults(Round round) {
+    lists.threads().suspend();
+    if (round.has(Fault.IDLE)) {
+      Waits.pause(round.idle());
+    } else {
+      lists.threads().resume();
+      Waits.pause(round.lead());
+    }
+  }
+
+  @Override
+  public void injected(Round round, Fault fault) {
+    if (round.has(Fault.IDLE) && fault == round.faults().getLast()) {
+      lists.threads().resume();
+    }
+  }
+
+  /** Waits until the proxies of the unaffected hosts serve reads and writes. */
+  @Override
+  public void duringFaults(Round round) {
+    List<Client> clients = new ArrayList<>(unaffected(probes));
+    clients.addAll(unaffected(proxyReaders));
+    if (!round.mayKeepLocks()) {
+      clients.addAll(unaffected(proxyWriters));
     }
     lists.threads().awaitProgress(clients);
   }
 
-  Pause longestWritePause(List<SiteHost> hosts) {
-    return longestPause(on(hosts, probes));
+  @Override
+  public void awaitProgress() {
+    lists.threads().awaitProgress(lists.threads().all());
   }
 
-  Pause longestReadPause(List<SiteHost> hosts) {
-    return longestPause(on(hosts, proxyReaders));
+  @Override
+  public void checkRound(Round round) {
+    Pause writes = longestPause(unaffected(probes));
+    Pause reads = longestPause(unaffected(proxyReaders));
+    lists.threads().suspend();
+    lists.check();
+    for (Pause pause : List.of(writes, reads)) {
+      pauses.record(round.number(), pause.length(), pause.client().toString());
+    }
+    System.out.printf("  writes paused for %s, reads for %s%n", writes, reads);
+  }
+
+  @Override
+  public void close() {
+    lists.close();
+  }
+
+  @Override
+  public void finish() {
+    lists.printErrors();
   }
 
   private static Pause longestPause(List<Client> clients) {
@@ -73,8 +121,8 @@ final class HostClients {
         .orElseThrow();
   }
 
-  private static List<Client> on(List<SiteHost> hosts, List<Client> clients) {
-    List<String> addresses = hosts.stream().map(SiteHost::address).toList();
+  private List<Client> unaffected(List<Client> clients) {
+    List<String> addresses = hosts.bystanders().stream().map(SiteHost::address).toList();
     return clients.stream().filter(client -> addresses.contains(client.port().host())).toList();
   }
 }

@@ -1,17 +1,16 @@
 package io.polarj.tools.history;
 
-import io.polarj.platform.disk.Directories;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.campaign.ThreeHosts;
 import io.polarj.tools.site.Sandbox;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code polarj bench hosts}: runs a {@link HostCampaign} in a sandbox. */
@@ -65,17 +64,7 @@ public final class HostsCommand implements Callable<Integer> {
       description = "Milliseconds between a client's transactions.")
   private int thinkMillis = 200;
 
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description = "A setting as KEY=VALUE. May be repeated.")
-  private Map<String, String> settings = new TreeMap<>();
-
-  @Option(
-      names = "--in",
-      paramLabel = "DIR",
-      description = "Parent of the temporary data directory.")
-  private Path in = Path.of(".");
+  @Mixin private Workspace workspace = new Workspace();
 
   @Option(names = "--keep", description = "Keep the data and logs after a success too.")
   private boolean keep;
@@ -91,22 +80,13 @@ public final class HostsCommand implements Callable<Integer> {
             seed,
             firstRound,
             rounds,
-            FaultDeck.parse(HostFault.class, faults),
+            Fault.parse(faults, ThreeHosts.FAULTS),
             !noProcesses,
             xengine,
             maxPauseSeconds,
             thinkMillis,
-            settings);
-    if (!Files.isDirectory(in)) {
-      throw new StartException("there is no directory " + in);
-    }
-    Path root = Files.createTempDirectory(in.toRealPath(), "polarj-hosts");
-    Sandbox.writeOptions(root, options);
-    System.out.println("seed " + seed + ", data and logs in " + root);
-    Sandbox.run(HostCampaign.Entry.class, root);
-    if (!keep) {
-      Directories.delete(root);
-    }
+            workspace.overrides());
+    Workspace.use(workspace.create(), keep, root -> Sandbox.run(HostCampaign.class, root, options));
     return 0;
   }
 }

@@ -1,17 +1,16 @@
 package io.polarj.tools.history;
 
-import io.polarj.platform.disk.Directories;
 import io.polarj.server.config.StartException;
 import io.polarj.tools.site.Sandbox;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code polarj bench round-trips}: runs a {@link DelayedSite} in a sandbox. */
@@ -60,17 +59,7 @@ public final class RoundTripsCommand implements Callable<Integer> {
   @Option(names = "--no-processes", description = "Run each host in one process.")
   private boolean noProcesses;
 
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description = "A setting as KEY=VALUE. May be repeated.")
-  private Map<String, String> settings = new TreeMap<>();
-
-  @Option(
-      names = "--in",
-      paramLabel = "DIR",
-      description = "Parent of the temporary data directory.")
-  private Path in = Path.of(".");
+  @Mixin private Workspace workspace = new Workspace();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -85,16 +74,11 @@ public final class RoundTripsCommand implements Callable<Integer> {
       throw new StartException(
           release + " has no bin/polarj; name an unpacked package or a checkout");
     }
-    if (command != null && release == null && (noProcesses || !settings.isEmpty())) {
+    if (command != null && release == null && (noProcesses || !workspace.overrides().isEmpty())) {
       throw new StartException(
           "--exec without --package starts no cluster; add --package, or remove --set and --no-processes");
     }
-    if (!Files.isDirectory(in)) {
-      throw new StartException("there is no directory " + in);
-    }
-    Path root = Files.createTempDirectory(in.toRealPath(), "polarj-round-trips");
-    Sandbox.writeOptions(
-        root,
+    DelayedSite.Options options =
         new DelayedSite.Options(
             rttMillis,
             seconds,
@@ -102,10 +86,8 @@ public final class RoundTripsCommand implements Callable<Integer> {
             release == null ? null : release.toRealPath().toString(),
             command,
             !noProcesses,
-            settings));
-    System.out.println("data and logs in " + root);
-    Sandbox.run(DelayedSite.Entry.class, root);
-    Directories.delete(root);
+            workspace.overrides());
+    workspace.use(root -> Sandbox.run(DelayedSite.Entry.class, root, options));
     return 0;
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.NodeRow;
+import io.polarj.tools.campaign.Workload;
 import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,9 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 
 /** Samples what {@code polarj status} would report, four times a second. */
-final class StatusWatch implements AutoCloseable {
+final class StatusWatch implements Workload {
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
   record Sample(long nanos, boolean writable) {}
@@ -49,6 +51,16 @@ final class StatusWatch implements AutoCloseable {
   /** A detail of the primary, such as {@code archive_error}. */
   Optional<String> detail(String name) {
     return nodes.stream().findFirst().map(primary -> primary.details().get(name));
+  }
+
+  void await(String failure, BooleanSupplier condition) {
+    Waits.until(() -> failure + "; status: " + this, condition);
+  }
+
+  void awaitArchived(long lsn) {
+    await(
+        "the archive does not catch up",
+        () -> detail("archived_lsn").map(Long::valueOf).orElse(0L) >= lsn);
   }
 
   List<Sample> samples() {

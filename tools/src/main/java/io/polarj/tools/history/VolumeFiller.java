@@ -4,6 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.campaign.Round;
+import io.polarj.tools.campaign.ThreeHosts;
+import io.polarj.tools.campaign.Workload;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
 import io.polarj.tools.support.Waits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,29 +21,54 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Grows the volume by a chunk at a time, and adds as much data. The volume therefore gets ever
  * fuller, until the primary grows it too. One growth runs at a time.
  */
 @NullMarked
-final class VolumeFiller {
+final class VolumeFiller implements Workload {
   static final int CHUNK_BYTES = 8 << 20;
 
   private static final int ROW_BYTES = 256 << 10;
   private static final int DIGITS = 8;
   private static final String VOLUMES = "/v1/volumes";
 
+  private final ThreeHosts hosts;
+  private final String password;
+  private @Nullable CompletableFuture<Void> growth;
   private volatile int rows;
 
-  VolumeFiller(SqlPort primary) {
+  VolumeFiller(ThreeHosts hosts) {
+    this.hosts = hosts;
+    password = hosts.site().rootPassword();
+    SqlPort primary = new SqlPort(hosts.site().hosts().getFirst().address(), Site.PORT, password);
+    primary.execute("CREATE DATABASE IF NOT EXISTS trial");
     primary.execute(
         "CREATE TABLE IF NOT EXISTS trial.filler (id INT PRIMARY KEY, b LONGBLOB NOT NULL)");
   }
 
   /** Both steps are repeated after errors. Growth may have to wait until all hosts are back. */
-  CompletableFuture<Void> start(Path data, SqlPort port) {
-    return CompletableFuture.allOf(inBackground(() -> grow(data)), inBackground(() -> fill(port)));
+  @Override
+  public void beforeFaults(Round round) {
+    if (round.has(Fault.GROWTH)) {
+      SiteHost via = hosts.bystanders().getFirst();
+      SqlPort proxy = new SqlPort(via.address(), Site.PROXY_PORT, password);
+      growth =
+          CompletableFuture.allOf(
+              inBackground(() -> grow(via.data())), inBackground(() -> fill(proxy)));
+    }
+  }
+
+  /** The new chunk must become healthy too. */
+  @Override
+  public void awaitProgress() {
+    if (growth != null) {
+      growth.join();
+      growth = null;
+      hosts.site().awaitHealthy(hosts.bystanders().getFirst());
+    }
   }
 
   private static CompletableFuture<Void> inBackground(Runnable work) {

@@ -1,5 +1,5 @@
 /**
- * Fault campaigns on one host and on three: list-append transactions on real processes, and the
- * checker of their history.
+ * The campaigns on a database: their commands, their SQL workloads, and the checker of list-append
+ * histories.
  */
 package io.polarj.tools.history;

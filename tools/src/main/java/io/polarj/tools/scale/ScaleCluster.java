@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.server.cluster.JavaCommand;
-import io.polarj.server.config.Settings;
+import io.polarj.tools.site.LocalHost;
 import io.polarj.tools.soak.ProcessProbe;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A temporary cluster with a process for each role and one replica. It is operated through the
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class ScaleCluster implements AutoCloseable {
   /** A command fails if its heap grows with the data. */
-  private static final String COMMAND_HEAP = "-Xmx512m";
+  private static final List<String> JVM_OPTIONS = List.of("-Xmx512m", "-XX:MaxDirectMemorySize=6g");
 
   private static final Duration WORK_LIMIT = Duration.ofHours(12);
   private static final Duration STATE_LIMIT = Duration.ofMinutes(10);
@@ -34,16 +33,13 @@ final class ScaleCluster implements AutoCloseable {
 
   private final Path root;
   private final int port;
-  private final Thread onInterrupt = new Thread(this::kill, "stop-cluster");
-  private volatile Process supervisor;
+  private final LocalHost host;
 
   ScaleCluster(Path root, int port, Map<String, String> settings) throws IOException {
     this.root = root;
     this.port = port;
-    Files.write(
-        Files.createDirectory(data()).resolve(Settings.FILE),
-        settings.entrySet().stream().map(Object::toString).toList());
-    Runtime.getRuntime().addShutdownHook(onInterrupt);
+    host =
+        new LocalHost(root, settings, JVM_OPTIONS, "--processes", "--readers=1", "--port=" + port);
   }
 
   Path root() {
@@ -51,23 +47,24 @@ final class ScaleCluster implements AutoCloseable {
   }
 
   Path data() {
-    return root.resolve("data");
+    return host.data();
   }
 
   /** Returns when the primary and the replica serve. */
-  void start() throws IOException, InterruptedException {
-    supervisor = launch("up", "--processes", "--readers=1", "--port=" + port);
-    long deadline = System.nanoTime() + STATE_LIMIT.toNanos();
-    while (!Files.readString(output("up")).contains("\nready;")) {
-      if (supervisor.waitFor(POLL) || System.nanoTime() - deadline > 0) {
-        throw new IOException("the cluster did not start:\n" + Files.readString(output("up")));
-      }
-    }
+  void start() throws IOException {
+    host.start();
+    host.awaitReady(STATE_LIMIT);
   }
 
   /** Runs a {@code polarj} command on this cluster, and returns its output. */
   String command(String... arguments) throws IOException, InterruptedException {
-    Process process = launch(arguments);
+    List<String> line = new ArrayList<>(List.of(arguments));
+    line.add("--data=" + data());
+    Process process =
+        new ProcessBuilder(JavaCommand.of(JVM_OPTIONS, line))
+            .redirectErrorStream(true)
+            .redirectOutput(output(arguments[0]).toFile())
+            .start();
     try {
       boolean succeeded = process.waitFor(WORK_LIMIT) && process.exitValue() == 0;
       String text = Files.readString(output(arguments[0]));
@@ -80,26 +77,13 @@ final class ScaleCluster implements AutoCloseable {
     }
   }
 
-  private Process launch(String... arguments) throws IOException {
-    List<String> line = new ArrayList<>(List.of(arguments));
-    line.add("--data=" + data());
-    return new ProcessBuilder(
-            JavaCommand.of(List.of(COMMAND_HEAP, "-XX:MaxDirectMemorySize=6g"), line))
-        .redirectErrorStream(true)
-        .redirectOutput(output(arguments[0]).toFile())
-        .start();
-  }
-
   private Path output(String command) {
     return root.resolve(command + ".out");
   }
 
   /** The supervisor, and then the roles. */
   List<ProcessHandle> processes() {
-    return Stream.ofNullable(supervisor)
-        .filter(Process::isAlive)
-        .flatMap(process -> Stream.concat(Stream.of(process.toHandle()), process.descendants()))
-        .toList();
+    return host.processes();
   }
 
   /** The process of a database node that serves as "primary" or "replica". */
@@ -114,15 +98,8 @@ final class ScaleCluster implements AutoCloseable {
     throw new IOException("the cluster has no " + role);
   }
 
-  ProcessHandle chunkServer() throws IOException {
-    for (ProcessHandle process : processes()) {
-      // ProcessHandle.info() truncates a long command line.
-      if (Files.readString(Path.of("/proc/" + process.pid(), "cmdline"))
-          .contains("\0chunkserver\0")) {
-        return process;
-      }
-    }
-    throw new IOException("the cluster has no ChunkServer");
+  ProcessHandle chunkServer() {
+    return host.role("chunkserver");
   }
 
   ProcessProbe probe(ProcessHandle process) {
@@ -184,17 +161,11 @@ final class ScaleCluster implements AutoCloseable {
 
   /** Ends all processes with SIGKILL. */
   void kill() {
-    List<ProcessHandle> running = processes();
-    running.forEach(ProcessHandle::destroyForcibly);
-    running.forEach(
-        process -> process.onExit().orTimeout(STATE_LIMIT.toSeconds(), TimeUnit.SECONDS).join());
+    host.kill();
   }
 
   @Override
   public void close() {
-    kill();
-    if (onInterrupt.getState() == Thread.State.NEW) {
-      Runtime.getRuntime().removeShutdownHook(onInterrupt);
-    }
+    host.close();
   }
 }

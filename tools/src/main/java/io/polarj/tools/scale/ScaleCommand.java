@@ -1,17 +1,14 @@
 package io.polarj.tools.scale;
 
 import io.polarj.bench.jdbc.Arguments;
-import io.polarj.platform.disk.Directories;
-import io.polarj.server.config.StartException;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -64,23 +61,7 @@ public final class ScaleCommand implements Callable<Integer> {
   @Option(names = "--failovers", paramLabel = "N", description = "Failovers at each size.")
   private int failovers = 3;
 
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      description = "The primary's port. The cluster uses up to 300 from there.")
-  private int port = 24300;
-
-  @Option(
-      names = "--in",
-      paramLabel = "DIR",
-      description = "Parent of the temporary data directories.")
-  private Path in = Path.of(".");
-
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description = "A setting as KEY=VALUE. May be repeated.")
-  private Map<String, String> overrides = new TreeMap<>();
+  @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -89,9 +70,6 @@ public final class ScaleCommand implements Callable<Integer> {
     volumes.forEach(size -> arguments.atLeast(8, size, "--volumes"));
     tables.forEach(count -> arguments.atLeast(1, count, "--tables"));
     arguments.atLeast(1, failovers, "--failovers");
-    arguments.between(1, 65_000, port, "--port");
-    arguments.check(Files.isDirectory(in), "--in: there is no directory " + in);
-
     for (Kind kind : scenarios) {
       Figures figures = new Figures(spec.commandLine().getOut());
       switch (kind) {
@@ -130,14 +108,11 @@ public final class ScaleCommand implements Callable<Integer> {
 
   private void run(Figures figures, Map<String, String> defaults, Scenario scenario)
       throws IOException, InterruptedException {
-    Map<String, String> settings = new TreeMap<>(defaults);
-    settings.putAll(overrides);
-    Path root = Files.createTempDirectory(in.toRealPath(), "polarj-scale");
-    try (ScaleCluster cluster = new ScaleCluster(root, port, settings)) {
-      scenario.run(new Operations(cluster, figures, failovers));
-    } catch (IOException | SQLException e) {
-      throw new StartException(e.getMessage() + "\nThe data and logs are kept in " + root, e);
-    }
-    Directories.delete(root);
+    workspace.use(root -> {
+      try (ScaleCluster cluster =
+          new ScaleCluster(root, workspace.port(), workspace.settings(defaults))) {
+        scenario.run(new Operations(cluster, figures, failovers));
+      }
+    });
   }
 }

@@ -65,9 +65,11 @@ public final class Sandbox {
     }
   }
 
-  /** Stores a record for the scenario, which runs in another JVM. */
-  public static void writeOptions(Path root, Record options) throws IOException {
+  /** The scenario runs in another JVM, and gets its options from {@link #readOptions}. */
+  public static void run(Class<? extends Scenario> scenario, Path root, Record options)
+      throws IOException, InterruptedException {
     new ObjectMapper().writeValue(root.resolve(OPTIONS_FILE).toFile(), options);
+    run(scenario, root);
   }
 
   public static <T extends Record> T readOptions(Path root, Class<T> type) throws IOException {

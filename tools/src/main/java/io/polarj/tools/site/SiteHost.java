@@ -1,28 +1,20 @@
 package io.polarj.tools.site;
 
 import io.polarj.server.cluster.JavaCommand;
-import io.polarj.server.config.StartException;
 import io.polarj.tools.support.Programs;
 import io.polarj.tools.support.Waits;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A host of a {@link Site}: a network namespace on its bridge, and a data directory. */
 @NullMarked
-public final class SiteHost {
+public final class SiteHost extends PolarjProcess {
   private final int id;
   private final Path root;
-  private @Nullable Process up;
-  private int starts;
 
   /** The unpacked package of another release, or null for this program. */
   private @Nullable Path release;
@@ -31,6 +23,7 @@ public final class SiteHost {
   private boolean optimizes;
 
   SiteHost(int id, Path root) {
+    super("h" + id, root);
     this.id = id;
     this.root = root;
     ip("netns add " + name());
@@ -47,11 +40,6 @@ public final class SiteHost {
 
   public int id() {
     return id;
-  }
-
-  /** The name of the host and of its namespace. */
-  public String name() {
-    return "h" + id;
   }
 
   public String address() {
@@ -100,8 +88,7 @@ public final class SiteHost {
     builder.environment().put("POLARJ_LOG_LEVEL", "INFO");
     // Linux divides the processors among sessions, so a starting host does not starve its peers.
     builder.command().addFirst("setsid");
-    starts++;
-    up = builder.redirectErrorStream(true).redirectOutput(outputFile().toFile()).start();
+    launch(builder);
   }
 
   public void plugIn() {
@@ -126,65 +113,9 @@ public final class SiteHost {
     return builder;
   }
 
-  public void awaitReady() {
-    awaitOutput("\nready;");
-  }
-
-  public void awaitOutput(String text) {
-    Waits.until(
-        () -> "%s does not print '%s'; see %s".formatted(name(), text.strip(), outputFile()),
-        Site.POLL,
-        () -> !up().isAlive() || output().contains(text));
-    if (!up().isAlive()) {
-      throw new StartException(name() + " has exited, and printed:\n" + output());
-    }
-  }
-
-  /** What the host has printed since its last start. */
-  public String output() {
-    try {
-      return Files.readString(outputFile());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private Path outputFile() {
-    return root.resolve(name() + "-start-" + starts + ".out");
-  }
-
-  private Process up() {
-    return Objects.requireNonNull(up, "the host has not been started");
-  }
-
   /** The process of {@code polarj up}. */
   public ProcessHandle supervisor() {
-    return up().toHandle();
-  }
-
-  /** The process that runs {@code polarj role} with one of these names. */
-  public ProcessHandle role(String... names) {
-    return up().children()
-        .filter(child -> Stream.of(names).anyMatch(name -> runs(child, name)))
-        .findFirst()
-        .orElseThrow(() -> new StartException(name() + " runs no " + String.join(" or ", names)));
-  }
-
-  private static boolean runs(ProcessHandle process, String role) {
-    return Collections.indexOfSubList(Programs.arguments(process), List.of("role", role)) >= 0;
-  }
-
-  /** All processes of the host, the supervisor first. */
-  public List<ProcessHandle> processes() {
-    return up == null
-        ? List.of()
-        : Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
-  }
-
-  /** Stops the host as its service manager would. */
-  public void stop() {
-    up().destroy();
-    Waits.until(() -> name() + " does not stop", () -> !up().isAlive());
+    return handle();
   }
 
   /** Unplugs the host first, so that its peers see no connection close. */
@@ -198,7 +129,7 @@ public final class SiteHost {
     Waits.until(
         () -> name() + " still has processes",
         Site.POLL,
-        () -> !up().isAlive() && Programs.run("ip", "netns", "pids", name()).isBlank());
+        () -> !isAlive() && Programs.run("ip", "netns", "pids", name()).isBlank());
   }
 
   /** Silently drops this percentage of the packets that arrive from another host. */
@@ -219,10 +150,5 @@ public final class SiteHost {
 
   private void nft(String commands) {
     Programs.run("ip", "netns", "exec", name(), "nft", commands);
-  }
-
-  @Override
-  public String toString() {
-    return name();
   }
 }

@@ -1,2 +1,5 @@
-/** The hosts of a cluster in network namespaces of one machine, for campaigns and tests. */
+/**
+ * Launches the clusters of campaigns, benchmarks and tests: one host on loopback, single roles, or
+ * several hosts in network namespaces.
+ */
 package io.polarj.tools.site;

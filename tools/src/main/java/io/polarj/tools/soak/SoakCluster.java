@@ -1,19 +1,15 @@
 package io.polarj.tools.soak;
 
 import io.polarj.bench.jdbc.Endpoint;
-import io.polarj.server.cluster.JavaCommand;
-import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.tools.history.Archive;
+import io.polarj.tools.campaign.Archive;
+import io.polarj.tools.site.LocalHost;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A one-process cluster in a child JVM, which keeps the clients out of its measurements. */
 final class SoakCluster implements AutoCloseable {
@@ -59,13 +55,12 @@ final class SoakCluster implements AutoCloseable {
   private final Path root;
   private final int port;
   private final Archive archive;
-  private final Process process;
-  private final Thread onInterrupt;
+  private final LocalHost host;
 
   SoakCluster(Path root, int port, Map<String, String> overrides) throws IOException {
     this.root = root;
     this.port = port;
-    archive = new Archive(archiveDirectory());
+    archive = Archive.in(root);
     Map<String, String> settings = new TreeMap<>(SETTINGS);
     settings.putAll(overrides);
     Map.of("backup.archive", archiveDirectory(), "proxy.port", proxyPort())
@@ -75,35 +70,39 @@ final class SoakCluster implements AutoCloseable {
                 "the soak run chooses " + key + " itself; remove it from --set");
           }
         });
-    Files.write(
-        Files.createDirectory(data()).resolve(Settings.FILE),
-        settings.entrySet().stream().map(Object::toString).toList());
-    List<String> up = List.of("up", "--data=" + data(), "--port=" + port, "--readers=" + REPLICAS);
-    process =
-        new ProcessBuilder(JavaCommand.of(JVM_OPTIONS, up))
-            .redirectErrorStream(true)
-            .redirectOutput(log().toFile())
-            .start();
-    onInterrupt = new Thread(process::destroy, "stop-cluster");
-    Runtime.getRuntime().addShutdownHook(onInterrupt);
+    host = new LocalHost(root, settings, JVM_OPTIONS, "--port=" + port, "--readers=" + REPLICAS);
   }
 
-  void awaitReady() throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!Files.readString(log()).contains("\nready;")) {
-      if (process.waitFor(Duration.ofMillis(100)) || System.nanoTime() - deadline > 0) {
-        throw new IOException("the cluster did not start:\n" + Files.readString(log()));
-      }
-    }
-    System.out.println("the cluster runs as process " + process.pid() + " in " + root);
+  void start() throws IOException {
+    host.start();
+    host.awaitReady();
+    System.out.println("the cluster runs as process " + host.handle().pid());
+  }
+
+  void stop() {
+    host.stop();
+  }
+
+  @Override
+  public void close() {
+    host.close();
+  }
+
+  List<String> loggedErrors() {
+    return host.allOutput()
+        .filter(line ->
+            line.startsWith("error: ")
+                || line.contains(" ERROR [")
+                || line.startsWith("Exception in thread"))
+        .toList();
   }
 
   Path data() {
-    return root.resolve("data");
+    return host.data();
   }
 
   Path archiveDirectory() {
-    return root.resolve("archive");
+    return archive.directory();
   }
 
   Archive archive() {
@@ -111,7 +110,7 @@ final class SoakCluster implements AutoCloseable {
   }
 
   ProcessProbe probe() {
-    return new ProcessProbe(process.toHandle(), root.resolve("probe.out"));
+    return new ProcessProbe(host.handle(), root.resolve("probe.out"));
   }
 
   int proxyPort() {
@@ -134,21 +133,6 @@ final class SoakCluster implements AutoCloseable {
     return List.of(primary(), replica(0), replica(1), proxy());
   }
 
-  List<String> loggedErrors() throws IOException {
-    try (Stream<String> lines = Files.lines(log())) {
-      return lines
-          .filter(line ->
-              line.startsWith("error: ")
-                  || line.contains(" ERROR [")
-                  || line.startsWith("Exception in thread"))
-          .toList();
-    }
-  }
-
-  private Path log() {
-    return root.resolve("up.out");
-  }
-
   private static Endpoint endpoint(int port) {
     return new Endpoint(
         "jdbc:mariadb://%s:%s/soak?socketTimeout=%s&connectTimeout=%<s"
@@ -156,21 +140,5 @@ final class SoakCluster implements AutoCloseable {
         "root",
         "",
         true);
-  }
-
-  @Override
-  public void close() throws IOException {
-    process.destroy();
-    if (process
-        .onExit()
-        .completeOnTimeout(process, LIMIT.toSeconds(), TimeUnit.SECONDS)
-        .join()
-        .isAlive()) {
-      process.destroyForcibly();
-      throw new IOException("the cluster did not stop and was killed; see " + log());
-    }
-    if (onInterrupt.getState() == Thread.State.NEW) {
-      Runtime.getRuntime().removeShutdownHook(onInterrupt);
-    }
   }
 }

@@ -3,20 +3,18 @@ package io.polarj.tools.soak;
 import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.bench.jdbc.TimedRun;
-import io.polarj.platform.disk.Directories;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Recorder;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -48,23 +46,7 @@ public final class SoakCommand implements Callable<Integer> {
   @Option(names = "--rows", paramLabel = "N", description = "Rows of each engine's main table.")
   private int rows = 40_000;
 
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      description = "The primary's port. The cluster uses up to 300 from there.")
-  private int port = 24300;
-
-  @Option(
-      names = "--in",
-      paramLabel = "DIR",
-      description = "Parent of the temporary data directory.")
-  private Path in = Path.of(".");
-
-  @Option(
-      names = "--set",
-      paramLabel = "KEY=VALUE",
-      description = "A setting as KEY=VALUE. May be repeated.")
-  private Map<String, String> overrides = new TreeMap<>();
+  @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
   @Option(names = "--csv", paramLabel = "FILE", description = "Write the samples to this file.")
   private Path csv = Path.of("soak.csv");
@@ -78,31 +60,28 @@ public final class SoakCommand implements Callable<Integer> {
     arguments.atLeast(1, seconds, "--time");
     arguments.atLeast(1, rate, "--rate");
     arguments.atLeast(1, rows, "--rows");
-    arguments.between(1, 65_000, port, "--port");
-    arguments.check(Files.isDirectory(in), "--in: there is no directory " + in);
     arguments.checkWritable(csv, "--csv");
-    Path root = Files.createTempDirectory(in.toRealPath(), "polarj-soak");
-    Problems problems = new Problems();
-    try (SoakCluster cluster = new SoakCluster(root, port, overrides)) {
-      cluster.awaitReady();
-      soak(cluster, problems);
-      cluster.loggedErrors().forEach(problems::add);
-    } catch (IOException | SQLException | StartException e) {
-      problems.add(e.getMessage());
-    }
-    if (!problems.all().isEmpty()) {
-      throw new StartException(
-          "the soak run failed:\n"
-              + String.join("\n", problems.all())
-              + "\nThe data and logs are kept in "
-              + root);
-    }
-    Directories.delete(root);
+    workspace.use(this::run);
     System.out.println(
         seconds >= MIN_JUDGED_SECONDS
             ? "passed: no errors, consistent data, no growth"
             : "no errors, consistent data; the run was too short for a verdict on growth");
     return 0;
+  }
+
+  private void run(Path root) throws InterruptedException {
+    Problems problems = new Problems();
+    try (SoakCluster cluster = new SoakCluster(root, workspace.port(), workspace.overrides())) {
+      cluster.start();
+      soak(cluster, problems);
+      cluster.loggedErrors().forEach(problems::add);
+      cluster.stop();
+    } catch (IOException | SQLException | StartException e) {
+      problems.add(e.getMessage());
+    }
+    if (!problems.all().isEmpty()) {
+      throw new StartException("the soak run failed:\n" + String.join("\n", problems.all()));
+    }
   }
 
   private void soak(SoakCluster cluster, Problems problems)

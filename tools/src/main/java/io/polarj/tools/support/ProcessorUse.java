@@ -2,6 +2,7 @@ package io.polarj.tools.support;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,6 +32,14 @@ public record ProcessorUse(long total, long idle, long own) {
         Arrays.stream(machine).sum(),
         machine[3] + machine[4],
         ProcessHandle.allProcesses().mapToLong(ProcessorUse::ticks).sum());
+  }
+
+  /** The one-minute load average, which is needed to interpret a result. */
+  public static String loadAverage() {
+    return "load average %.1f on %d cores"
+        .formatted(
+            ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
+            Runtime.getRuntime().availableProcessors());
   }
 
   private static String machineLine() {

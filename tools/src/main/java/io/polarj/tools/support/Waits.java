@@ -22,7 +22,12 @@ public final class Waits {
   }
 
   public static void until(Supplier<String> failure, Duration poll, BooleanSupplier condition) {
-    Deadline deadline = new Deadline(LIMIT);
+    within(LIMIT, failure, poll, condition);
+  }
+
+  public static void within(
+      Duration limit, Supplier<String> failure, Duration poll, BooleanSupplier condition) {
+    Deadline deadline = new Deadline(limit);
     while (!condition.getAsBoolean()) {
       if (deadline.hasPassed()) {
         throw new StartException(failure.get());

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.support.Waits;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterState implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterState.class);
+  private static final Duration POLL = Duration.ofMillis(50);
   private final CtlClient client;
 
   ClusterState(ClusterIdentity cluster) {
@@ -48,9 +52,12 @@ final class ClusterState implements AutoCloseable {
     return now == null ? 0 : now.path("openPlans").asInt();
   }
 
-  /** Describes the cluster for a timeout report. */
-  String describe() {
-    return String.valueOf(query("/v1/cluster"));
+  void await(String failure, BooleanSupplier condition) {
+    Waits.until(() -> failure + ": " + query("/v1/cluster"), POLL, condition);
+  }
+
+  void awaitCaughtUp() {
+    await("not all replicas are healthy and current", () -> healthy() && behind() == 0);
   }
 
   /** How many chunks each node leads; empty when unknown. */

@@ -1,11 +1,14 @@
 package io.polarj.tools.trial;
 
 import io.polarj.server.config.StartException;
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,9 +63,9 @@ public final class FaultsCommand implements Callable<Integer> {
   private Path data;
 
   /** With three servers, a decommissioned server's replicas have nowhere to go. */
-  private List<Fault> faults() {
-    List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
-    if (servers == Trials.SERVERS) {
+  private Set<Fault> faults() {
+    Set<Fault> faults = EnumSet.copyOf(StorageTestbed.FAULTS);
+    if (servers == StorageCluster.MIN_SERVERS) {
       faults.remove(Fault.DECOMMISSION);
     }
     return faults;
@@ -77,21 +80,11 @@ public final class FaultsCommand implements Callable<Integer> {
       throw new StartException(data + " exists; choose a new directory");
     }
     Path directory = data == null ? Files.createTempDirectory("polarj-faults") : data;
-    FaultTrial.Plan plan =
-        new FaultTrial.Plan(
-            directory.toAbsolutePath(),
-            servers,
-            port,
-            (long) (minutes * 60_000),
-            seed,
-            pages,
-            faults());
-    List<String> findings = new FaultTrial(plan, System.out::println).run();
-    if (findings.isEmpty() && data == null) {
-      StorageProcesses.delete(directory);
-    } else {
-      System.out.println("logs and disks are in " + directory);
-    }
-    return findings.isEmpty() ? 0 : 1;
+    Duration duration = Duration.ofMillis((long) (minutes * 60_000));
+    FaultTrial trial = new FaultTrial(servers, port, duration, seed, pages, faults());
+    Workspace.use(
+        directory.toAbsolutePath(), /* keep= */ data != null, root -> trial.run(root).print());
+    System.out.println("PASS");
+    return 0;
   }
 }

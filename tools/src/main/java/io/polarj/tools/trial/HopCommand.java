@@ -4,6 +4,8 @@ import io.polarj.bench.storage.Sample;
 import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.polarswitch.FencedDevice;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.site.RoleJvm;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -43,7 +45,7 @@ public final class HopCommand implements Callable<Integer> {
   private static final int CACHE_LINE_BYTES = 64;
   private static final long WARM_UP_NANOS = 1_000_000_000L;
 
-  @Mixin private Trials trials;
+  @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
   @Option(
       names = "--rounds",
@@ -77,7 +79,7 @@ public final class HopCommand implements Callable<Integer> {
   private int pauseMicros;
 
   private final LongAdder clientSleeps = new LongAdder();
-  private StorageProcesses processes;
+  private RoleJvm polarSwitch;
 
   /**
    * {@code p10} is the percentile that machine load affects least. {@code sleeps} is the number of
@@ -92,18 +94,19 @@ public final class HopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Map<String, String> settings = Map.of("volume.size", "256M", "chunk.size", "64M");
-    return trials.run(
-        settings,
-        (started, data) -> {
-          processes = started;
-          started.polarSwitch().start();
-          started.polarSwitch().awaitReady();
-          try (TrialVolume volume = TrialVolume.create(started, VOLUME_BYTES, CHUNK_BYTES);
-              FencedDevice daemon = volume.open(started.networksThroughDaemon())) {
-            run(new DeviceIo(volume.device()), new DeviceIo(daemon));
+    var layout = new StorageCluster.Layout(StorageCluster.MIN_SERVERS, VOLUME_BYTES, CHUNK_BYTES);
+    StorageCluster.measure(
+        workspace,
+        layout,
+        Map.of(),
+        cluster -> {
+          cluster.start();
+          polarSwitch = cluster.polarSwitch();
+          try (FencedDevice daemon = cluster.openThroughDaemon()) {
+            run(new DeviceIo(cluster.volume().device()), new DeviceIo(daemon));
           }
         });
+    return 0;
   }
 
   private void run(DeviceIo direct, DeviceIo daemon) throws IOException, InterruptedException {
@@ -158,7 +161,7 @@ public final class HopCommand implements Callable<Integer> {
    */
   private long sleeps() throws IOException {
     long all = clientSleeps.sum();
-    for (long pid : new long[] {ProcessHandle.current().pid(), processes.polarSwitch().pid()}) {
+    for (long pid : new long[] {ProcessHandle.current().pid(), polarSwitch.handle().pid()}) {
       try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
         for (Path thread : threads.toList()) {
           all += sleeps(thread);
@@ -186,7 +189,7 @@ public final class HopCommand implements Callable<Integer> {
 
   private long cpuNanos() {
     return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos()
-        + processes.polarSwitch().cpuNanos();
+        + polarSwitch.cpuNanos();
   }
 
   private Histogram load(DeviceIo io, Cell cell, long nanos) throws InterruptedException {
@@ -275,7 +278,6 @@ public final class HopCommand implements Callable<Integer> {
           median(cell.direct(), Figure::sleeps),
           median(cell.daemon(), Figure::sleeps));
     }
-    System.out.println(Trials.load());
   }
 
   private static Sample added(Cell cell, ToDoubleFunction<Figure> which) {

@@ -1,9 +1,7 @@
 package io.polarj.tools.trial;
 
 import io.polarj.server.config.StartException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Sleeps for fault durations and poll intervals. */
 final class Pause {
@@ -16,16 +14,6 @@ final class Pause {
         throw new StartException("interrupted");
       }
       LockSupport.parkNanos(left);
-    }
-  }
-
-  static void untilChunksAre(String state, long pollMillis, BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new StartException("the chunks are not " + state + " within a minute");
-      }
-      millis(pollMillis);
     }
   }
 }

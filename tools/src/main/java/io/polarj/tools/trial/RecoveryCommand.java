@@ -2,6 +2,7 @@ package io.polarj.tools.trial;
 
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -16,7 +17,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
@@ -36,13 +36,12 @@ public final class RecoveryCommand implements Callable<Integer> {
   private static final int PAGE_BYTES = 16 << 10;
   private static final int FILL_BYTES = 64 << 10;
   private static final int FILL_DEPTH = 16;
-  private static final long LIMIT_MILLIS = 300_000;
   private static final int LANES = 2;
 
   /** One spare server, so that the rebuild can start immediately. */
   private static final int SERVERS = 4;
 
-  @Mixin private Trials trials;
+  @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
   @Option(
       names = "--seconds",
@@ -63,31 +62,32 @@ public final class RecoveryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Map<String, String> settings =
-        Map.of("volume.size", "1G", "chunk.size", "1G", "disk.size", "4G", "scrub.period", "0");
-    return trials.run(
-        SERVERS,
-        settings,
-        (processes, data) -> {
-          try (TrialVolume volume = TrialVolume.create(processes, CHUNK_BYTES, CHUNK_BYTES);
-              ClusterState state = new ClusterState(processes.cluster())) {
-            fill(volume.device());
-            List<Thread> clients = new ArrayList<>();
-            latencies.set(new ConcurrentHistogram(3));
-            for (int lane = 0; lane < LANES; lane++) {
-              int number = lane;
-              clients.add(Thread.ofPlatform().start(() -> load(volume.device(), number)));
-            }
-            try {
-              measure(processes, state);
-            } finally {
-              stopping = true;
-              for (Thread client : clients) {
-                client.join();
-              }
-            }
-          }
-        });
+    StorageCluster.measure(
+        workspace,
+        new StorageCluster.Layout(SERVERS, CHUNK_BYTES, CHUNK_BYTES),
+        Map.of("disk.size", "4G", "scrub.period", "0"),
+        this::run);
+    return 0;
+  }
+
+  private void run(StorageCluster cluster) throws IOException, InterruptedException {
+    cluster.start();
+    TrialVolume volume = cluster.volume();
+    fill(volume.device());
+    List<Thread> clients = new ArrayList<>();
+    latencies.set(new ConcurrentHistogram(3));
+    for (int lane = 0; lane < LANES; lane++) {
+      int number = lane;
+      clients.add(Thread.ofPlatform().start(() -> load(volume.device(), number)));
+    }
+    try {
+      measure(cluster);
+    } finally {
+      stopping = true;
+      for (Thread client : clients) {
+        client.join();
+      }
+    }
   }
 
   private void fill(VolumeDevice device) throws InterruptedException {
@@ -112,21 +112,18 @@ public final class RecoveryCommand implements Callable<Integer> {
     }
   }
 
-  private void measure(StorageProcesses processes, ClusterState state) {
-    await("healthy", state::healthy);
+  private void measure(StorageCluster cluster) throws IOException {
+    ClusterState state = cluster.state();
+    state.await("the chunk is not healthy", state::healthy);
     Pause.millis(3_000);
     next(); // Discards the warm-up.
     Pause.millis(seconds * 1_000L);
     Histogram before = next();
-    int victim = follower(state);
-    processes.server(victim).kill();
-    processes.wipe(victim);
-    processes.server(victim).start();
-    processes.server(victim).awaitReady();
-    await("being repaired", () -> state.plans() > 0);
+    cluster.wipe(follower(state)).end();
+    state.await("the chunk is not being repaired", () -> state.plans() > 0);
     next();
     long began = System.nanoTime();
-    await("healthy", state::healthy);
+    state.await("the chunk is not healthy", state::healthy);
     double took = (System.nanoTime() - began) / 1e9;
     Histogram during = next();
     System.out.printf(
@@ -145,7 +142,6 @@ public final class RecoveryCommand implements Callable<Integer> {
         during.getValueAtPercentile(99) / 1000,
         during.getTotalCount(),
         (double) during.getValueAtPercentile(99) / before.getValueAtPercentile(99));
-    System.out.println(Trials.load());
   }
 
   /** Returns the latencies recorded since the previous call. */
@@ -187,16 +183,6 @@ public final class RecoveryCommand implements Callable<Integer> {
       throw new StartException("a request did not complete: " + e, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + LIMIT_MILLIS * 1_000_000;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new StartException("the chunk is not " + what + " in 5 minutes");
-      }
-      Pause.millis(50);
     }
   }
 }

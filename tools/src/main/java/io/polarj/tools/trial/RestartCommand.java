@@ -1,8 +1,9 @@
 package io.polarj.tools.trial;
 
 import io.polarj.server.config.StartException;
+import io.polarj.tools.site.RoleJvm;
+import io.polarj.tools.site.Workspace;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ public final class RestartCommand implements Callable<Integer> {
   private static final long CHUNK_BYTES = 16L << 20;
   private static final int PAGES_PER_CHUNK = 256;
   private static final int WRITERS = 32;
-  private static final long POLL_MILLIS = 5;
 
   /** No round starts after this much time. */
   private static final long ROUNDS_MILLIS = 110_000;
@@ -33,7 +33,7 @@ public final class RestartCommand implements Callable<Integer> {
   private static final String INFO_LOGGING = "-DPOLARJ_LOG_LEVEL=INFO";
   private static final String REJOINED_MESSAGE = "every replica is back in its group";
 
-  @Mixin private Trials trials;
+  @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
   @Option(
       names = "--rounds",
@@ -64,40 +64,38 @@ public final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     long bytes = chunks * CHUNK_BYTES;
-    Map<String, String> settings =
-        Map.of(
-            "volume.size", (bytes >> 20) + "M",
-            "chunk.size", (CHUNK_BYTES >> 20) + "M",
-            "disk.size", (((2 * bytes) >> 20) + 256) + "M");
-    return trials.run(
-        settings,
-        (processes, data) -> {
-          try (TrialVolume volume = TrialVolume.create(processes, bytes, CHUNK_BYTES);
-              ClusterState state = new ClusterState(processes.cluster())) {
-            write(volume, 5_000);
-            long end = System.nanoTime() + ROUNDS_MILLIS * 1_000_000;
-            for (int round = 0; round < rounds && System.nanoTime() < end; round++) {
-              RoleJvm victim = processes.server(1 + round % Trials.SERVERS);
-              // The first restart has more log to replay, so alternate the order.
-              for (int turn = 0; turn < 2; turn++) {
-                boolean baseline = round % 2 == turn;
-                if (baseline || !jvmOptions.isEmpty()) {
-                  (baseline ? plain : other)
-                      .add(restart(victim, state, baseline ? List.of() : jvmOptions));
-                  write(volume, 500);
-                }
-              }
-            }
-            print("as it is", plain);
-            if (!other.isEmpty()) {
-              print("with " + String.join(" ", jvmOptions), other);
-            }
-            System.out.println(Trials.load());
-          }
-        });
+    StorageCluster.measure(
+        workspace,
+        new StorageCluster.Layout(StorageCluster.MIN_SERVERS, bytes, CHUNK_BYTES),
+        Map.of("disk.size", (((2 * bytes) >> 20) + 256) + "M"),
+        this::run);
+    return 0;
   }
 
-  private static void write(TrialVolume volume, long millis) throws InterruptedException {
+  private void run(StorageCluster cluster) throws IOException {
+    cluster.start();
+    TrialVolume volume = cluster.volume();
+    write(volume, 5_000);
+    long end = System.nanoTime() + ROUNDS_MILLIS * 1_000_000;
+    for (int round = 0; round < rounds && System.nanoTime() < end; round++) {
+      RoleJvm victim = cluster.server(1 + round % StorageCluster.MIN_SERVERS);
+      // The first restart has more log to replay, so alternate the order.
+      for (int turn = 0; turn < 2; turn++) {
+        boolean baseline = round % 2 == turn;
+        if (baseline || !jvmOptions.isEmpty()) {
+          (baseline ? plain : other)
+              .add(restart(victim, cluster.state(), baseline ? List.of() : jvmOptions));
+          write(volume, 500);
+        }
+      }
+    }
+    print("as it is", plain);
+    if (!other.isEmpty()) {
+      print("with " + String.join(" ", jvmOptions), other);
+    }
+  }
+
+  private static void write(TrialVolume volume, long millis) {
     int pages = volume.info().chunks() * PAGES_PER_CHUNK;
     VerifiedIo io = new VerifiedIo(volume, pages, WRITERS, 0, 0);
     io.start(System.nanoTime());
@@ -112,18 +110,14 @@ public final class RestartCommand implements Callable<Integer> {
       throws IOException {
     List<String> options = new ArrayList<>(jvmOptions);
     options.add(INFO_LOGGING);
-    Pause.untilChunksAre("healthy", POLL_MILLIS, () -> state.healthy() && state.behind() == 0);
-    long seen = Files.size(victim.log());
+    state.awaitCaughtUp();
     long began = System.nanoTime();
     victim.kill();
-    victim.start(options);
+    victim.start(options.toArray(String[]::new));
     victim.awaitReady();
     long cpu = victim.cpuNanos();
     long listens = System.nanoTime() - began;
-    Pause.untilChunksAre(
-        "served by " + victim.name(),
-        POLL_MILLIS,
-        () -> victim.loggedSince(seen, REJOINED_MESSAGE));
+    victim.awaitOutput(REJOINED_MESSAGE);
     long serves = System.nanoTime() - began;
     return new Restart(listens / 1_000_000, serves / 1_000_000, cpu / 1_000_000);
   }

@@ -40,8 +40,8 @@ final class TrialVolume implements AutoCloseable {
 
   private final PolarCtrlClient client;
 
-  private TrialVolume(StorageProcesses processes, long bytes, long chunkBytes) {
-    ClusterIdentity cluster = processes.cluster();
+  private TrialVolume(StorageCluster processes, long bytes, long chunkBytes) {
+    ClusterIdentity cluster = processes.identity();
     loop = ThreadLoop.start("polarswitch-" + NAME);
     network = processes.networks().forNode(loop);
     client = new PolarCtrlClient(loop, network, cluster.polarCtrl(), RANDOM.nextLong() >>> 1);
@@ -61,7 +61,7 @@ final class TrialVolume implements AutoCloseable {
   }
 
   /** Creates and opens the volume, once all ChunkServers have reported. */
-  static TrialVolume create(StorageProcesses processes, long bytes, long chunkBytes) {
+  static TrialVolume create(StorageCluster processes, long bytes, long chunkBytes) {
     return new TrialVolume(processes, bytes, chunkBytes);
   }
 

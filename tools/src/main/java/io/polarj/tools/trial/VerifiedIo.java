@@ -2,6 +2,7 @@ package io.polarj.tools.trial;
 
 import io.polarj.pfs.device.VolumeDevice;
 import io.polarj.platform.disk.IoCallback;
+import io.polarj.tools.support.Waits;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -75,11 +76,9 @@ final class VerifiedIo {
   }
 
   /** Stops the clients after their current requests. */
-  void stop() throws InterruptedException {
+  void stop() {
     stopping = true;
-    for (Thread thread : threads) {
-      thread.join();
-    }
+    Waits.until(() -> "a request does not end", () -> threads.stream().noneMatch(Thread::isAlive));
   }
 
   IoWatch writes() {

@@ -3,10 +3,12 @@ package io.polarj.tools.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.tools.campaign.Fault;
+import io.polarj.tools.campaign.FaultDeck;
+import io.polarj.tools.campaign.Round;
+import io.polarj.tools.campaign.ThreeHosts;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,31 +19,31 @@ import org.junit.jupiter.api.Test;
 /** The plan, the checks and the report of a campaign on three hosts, without a cluster. */
 @NullMarked
 final class HostCampaignChecksTest {
-  private static final Set<HostFault> ALL = EnumSet.allOf(HostFault.class);
-  private static final List<HostRound.Role> ROLES = List.of(HostRound.Role.values());
+  private static final Set<Fault> ALL = ThreeHosts.FAULTS;
+
+  private static List<Round> plan(Set<Fault> faults, int rounds, long seed) {
+    return new FaultDeck(faults, seed).overlapping().limit(rounds).toList();
+  }
 
   @Test
   void aSeedDeterminesThePlanAndEveryFaultHasItsTurn() {
     for (long seed = 0; seed < 100; seed++) {
-      List<HostRound> plan = HostRound.plan(ALL, ROLES, ALL.size(), seed);
-      assertThat(HostRound.plan(ALL, ROLES, 200, seed)).startsWith(plan.toArray(HostRound[]::new));
-      assertThat(plan).isNotEqualTo(HostRound.plan(ALL, ROLES, ALL.size(), seed + 1));
+      List<Round> plan = plan(ALL, ALL.size(), seed);
+      assertThat(plan(ALL, 200, seed)).startsWith(plan.toArray(Round[]::new));
+      assertThat(plan).isNotEqualTo(plan(ALL, ALL.size(), seed + 1));
       assertThat(plan.stream().flatMap(round -> round.faults().stream())).containsAll(ALL);
-      for (HostRound round : plan) {
-        assertThat(round.faults().stream().map(HostFault::target))
-            .doesNotHaveDuplicates()
-            .isSorted();
+      for (Round round : plan) {
+        assertThat(round.faults().stream().map(Fault::target)).doesNotHaveDuplicates().isSorted();
       }
     }
   }
 
   @Test
   void onlyTheNamedFaultsAreInjected() {
-    Set<HostFault> named = FaultDeck.parse(HostFault.class, List.of("kill-role", "idle"));
-    assertThat(
-            HostRound.plan(named, ROLES, 50, 1).stream().flatMap(round -> round.faults().stream()))
-        .containsOnly(HostFault.KILL_ROLE, HostFault.IDLE);
-    assertThatThrownBy(() -> FaultDeck.parse(HostFault.class, List.of("kill")))
+    Set<Fault> named = Fault.parse(List.of("kill-role", "idle"), ALL);
+    assertThat(plan(named, 50, 1).stream().flatMap(round -> round.faults().stream()))
+        .containsOnly(Fault.KILL_ROLE, Fault.IDLE);
+    assertThatThrownBy(() -> Fault.parse(List.of("kill"), ALL))
         .hasMessageContainingAll("'kill' is not a fault", "kill-host");
   }
 
@@ -68,21 +70,16 @@ final class HostCampaignChecksTest {
 
   @Test
   void aLongPauseFailsTheCampaignAndTheReportNamesItsRound() {
-    CampaignLog log = new CampaignLog(77, Path.of("/data/run"), Duration.ofSeconds(5));
-    log.beginRound(1, "restart on h1");
-    log.recordPause(Duration.ofSeconds(5), "a writer");
-    log.requireShortPauses();
-    log.beginRound(2, "kill-host on h3");
-    log.recordPause(Duration.ofMillis(5_001), "a reader");
-    log.recordPause(Duration.ofMillis(1), "a writer");
+    PauseLimit pauses = new PauseLimit(Duration.ofSeconds(5));
+    pauses.record(1, Duration.ofSeconds(5), "a writer");
+    pauses.check();
+    pauses.record(2, Duration.ofMillis(5_001), "a reader");
+    pauses.record(2, Duration.ofMillis(1), "a writer");
 
-    assertThat(log.longestPause()).hasMillis(5_001);
-    assertThatThrownBy(log::requireShortPauses)
+    assertThat(pauses.longest()).hasMillis(5_001);
+    assertThatThrownBy(pauses::check)
         .hasMessageContaining("round 2: 5001 ms for a reader")
         .hasMessageNotContaining("round 1");
-    assertThat(log.report("lost commit"))
-        .containsSubsequence(
-            "--seed 77", "round 2: lost commit", "restart on h1", "kill-host on h3", "/data/run");
   }
 
   @Test

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.server.JvmCaches;
 import io.polarj.server.cluster.TestPorts;
+import io.polarj.tools.campaign.Fault;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,35 +29,30 @@ final class FaultTrialTest {
   @Test
   @Timeout(600)
   void killedAndStoppedProcessesLoseNoAcknowledgedWrite() throws Exception {
-    List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
-    faults.removeAll(List.of(Fault.WIPE_DISK, Fault.DECOMMISSION));
-    assertThat(run(3, 15_000, faults))
-        .anyMatch(line -> line.contains("kill -9") || line.contains("SIGSTOP"));
+    Set<Fault> faults = EnumSet.copyOf(StorageTestbed.FAULTS);
+    faults.removeAll(Set.of(Fault.WIPED_DISK, Fault.DECOMMISSION));
+    assertThat(survived(3, 15, faults))
+        .anyMatch(fault -> fault.contains("killed") || fault.contains("paused"));
   }
 
   @Test
   @Timeout(600)
   void destroyedDiskIsReplacedInPlaceWhenThereIsNoSpareServer() throws Exception {
-    assertThat(run(3, 1, List.of(Fault.WIPE_DISK)))
-        .anyMatch(line -> line.contains("all chunks healthy again"));
+    assertThat(survived(3, 0, Set.of(Fault.WIPED_DISK))).containsExactly("wiped-disk");
   }
 
   @Test
   @Timeout(600)
   void decommissionedServerIsEmptiedWhileItsChunksAreWritten() throws Exception {
-    assertThat(run(4, 1, List.of(Fault.DECOMMISSION)))
-        .anyMatch(line -> line.endsWith(" 0 are left"));
+    assertThat(survived(4, 0, Set.of(Fault.DECOMMISSION))).containsExactly("decommission");
   }
 
-  private List<String> run(int servers, int millis, List<Fault> faults) throws Exception {
-    List<String> report = new ArrayList<>();
+  /** The campaign throws its first finding. */
+  private Set<String> survived(int servers, int seconds, Set<Fault> faults) throws IOException {
     int port = TestPorts.freeBase() + 100;
-    FaultTrial.Plan plan =
-        new FaultTrial.Plan(data.resolve("trial"), servers, port, millis, 7, 1_000, faults);
-    List<String> findings = new FaultTrial(plan, report::add).run();
-    assertThat(findings).as(String.join("\n", report)).isEmpty();
-    assertThat(report.getLast()).endsWith("PASS");
-    return report;
+    return new FaultTrial(servers, port, Duration.ofSeconds(seconds), 7, 1_000, faults)
+        .run(data.resolve("trial"))
+        .faults();
   }
 
   @Test

@@ -1,33 +1,28 @@
-package io.polarj.tools.history;
+package io.polarj.tools.campaign;
 
 import io.polarj.platform.disk.Directories;
-import io.polarj.tools.history.HostRound.Role;
+import io.polarj.tools.campaign.Round.Role;
 import io.polarj.tools.site.Site;
 import io.polarj.tools.site.SiteHost;
 import io.polarj.tools.support.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Injects one round's faults of the network and of processes into a healthy site. */
 @NullMarked
-final class HostFaults {
+final class HostFaults implements Testbed.Injector {
   private static final int ALL_PERCENT = 100;
-  private static final ActiveFault ENDS_BY_ITSELF = () -> {};
 
   private final Site site;
-  private final HostRound round;
+  private final Round round;
   private final SiteHost primary;
   private final SiteHost polarCtrl;
   private final SiteHost victim;
   private final List<SiteHost> others;
-  private final ArrayDeque<ActiveFault> active = new ArrayDeque<>();
 
-  HostFaults(Site site, HostRound round) {
+  HostFaults(Site site, Round round) {
     this.site = site;
     this.round = round;
     primary = site.primary(site.hosts().getFirst());
@@ -41,31 +36,21 @@ final class HostFaults {
     others = site.others(victim);
   }
 
-  SiteHost victim() {
-    return victim;
-  }
-
   /** The hosts whose own clients must be served while the faults last. */
   List<SiteHost> bystanders() {
-    return round.has(HostFault.DROP_LINK) ? List.of(others.get(1 - round.peer())) : others;
+    return round.has(Fault.DROP_LINK) ? List.of(others.get(1 - round.peer())) : others;
   }
 
-  void inject() throws IOException {
-    for (HostFault fault : round.faults()) {
-      active.push(inject(fault));
-    }
+  @Override
+  public void awaitRecovery() {
+    victim.awaitReady();
+    site.awaitHealthy(bystanders().getFirst());
   }
 
-  /** A stopped host starts before its network is repaired. */
-  void end() throws IOException, SQLException {
-    while (!active.isEmpty()) {
-      active.pop().end();
-    }
-  }
-
-  private ActiveFault inject(HostFault fault) throws IOException {
+  @Override
+  public ActiveFault inject(Fault fault) throws IOException {
     return switch (fault) {
-      case IDLE, GROWTH -> ENDS_BY_ITSELF;
+      case IDLE, GROWTH -> ActiveFault.ENDS_BY_ITSELF;
       case DROP_OUTGOING -> drop(others, List.of(), ALL_PERCENT);
       case DROP_INCOMING -> drop(List.of(), others, ALL_PERCENT);
       case DROP_LINK -> drop(List.of(others.get(round.peer())), List.of(), ALL_PERCENT);
@@ -75,13 +60,14 @@ final class HostFaults {
         victim.lose();
         yield victim::start;
       }
-      case FREEZE_ROLE -> freeze(List.of(process(round.role())));
-      case FREEZE_HOST -> freeze(victim.processes());
+      case FREEZE_ROLE -> ActiveFault.freeze(List.of(process(round.role())));
+      case FREEZE_HOST -> ActiveFault.freeze(victim.processes());
       case RESTART -> {
         victim.stop();
         yield victim::start;
       }
       case REPLACE -> replace();
+      default -> throw new IllegalArgumentException(fault + " is not a fault of three hosts");
     };
   }
 
@@ -96,17 +82,12 @@ final class HostFaults {
   private ActiveFault killRole() {
     Programs.signal("KILL", process(round.role()).pid());
     if (round.role() != Role.SUPERVISOR) {
-      return ENDS_BY_ITSELF;
+      return ActiveFault.ENDS_BY_ITSELF;
     }
     return () -> {
       victim.awaitNoProcess();
       victim.start();
     };
-  }
-
-  private static ActiveFault freeze(List<ProcessHandle> processes) {
-    Programs.signal("STOP", processes);
-    return () -> Programs.signal("CONT", processes);
   }
 
   private ActiveFault replace() throws IOException {
@@ -131,11 +112,7 @@ final class HostFaults {
 
   @Override
   public String toString() {
-    List<String> where = new ArrayList<>(List.of("on " + victim));
-    if (round.has(HostFault.DROP_LINK)) {
-      where.add("towards " + others.get(round.peer()));
-    }
-    return "%s %s (primary %s, PolarCtrl %s)"
-        .formatted(round, String.join(" ", where), primary, polarCtrl);
+    String link = round.has(Fault.DROP_LINK) ? " towards " + others.get(round.peer()) : "";
+    return "%s%s (primary %s, PolarCtrl %s)".formatted(victim, link, primary, polarCtrl);
   }
 }

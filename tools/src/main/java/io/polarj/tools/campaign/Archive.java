@@ -1,4 +1,4 @@
-package io.polarj.tools.history;
+package io.polarj.tools.campaign;
 
 import io.polarj.backup.BackupWriter;
 import io.polarj.backup.Retention;
@@ -20,18 +20,25 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** The backup target of a campaign, and its faults. */
+@NullMarked
 public final class Archive {
   private final Path directory;
   private final Repository repository;
 
-  public Archive(Path directory) {
+  /** The target in a workspace. */
+  public static Archive in(Path root) {
+    return new Archive(root.resolve("archive"));
+  }
+
+  private Archive(Path directory) {
     this.directory = directory;
     repository = new Repository(BackupTargets.open(directory.toString(), Settings.defaults()));
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
@@ -49,12 +56,12 @@ public final class Archive {
     return Inventory.ofRanges(repository).problems();
   }
 
-  void restoreInto(Path data) throws IOException {
+  public void restoreInto(Path data) throws IOException {
     restore(data, new Inventory(repository), Optional.empty());
   }
 
   /** Restores the latest state with the most redo, across all the failovers since that backup. */
-  void restoreFromOldestBackup(Path data) throws IOException {
+  public void restoreFromOldestBackup(Path data) throws IOException {
     Inventory inventory = new Inventory(repository);
     restore(data, inventory, inventory.backups().stream().map(Manifest::id).sorted().findFirst());
   }

@@ -1,0 +1,31 @@
+package io.polarj.tools.campaign;
+
+import io.polarj.server.config.StartException;
+import io.polarj.tools.support.Programs;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** An injected fault. */
+@NullMarked
+public interface ActiveFault {
+  ActiveFault ENDS_BY_ITSELF = () -> {};
+
+  /** Removes the cause, as the environment or a service manager would. */
+  void end() throws IOException;
+
+  /** The processes keep their sockets open, but do not respond. */
+  static ActiveFault freeze(List<ProcessHandle> processes) {
+    if (processes.stream().noneMatch(ProcessHandle::isAlive)) {
+      throw new StartException("the process to freeze has exited; see its log");
+    }
+    Programs.signal("STOP", processes);
+    return () -> Programs.signal("CONT", processes);
+  }
+
+  /** Kills a role that its supervisor restarts. */
+  static ActiveFault crash(ProcessHandle role) {
+    Programs.signal("KILL", role.pid());
+    return ENDS_BY_ITSELF;
+  }
+}

@@ -1,0 +1,64 @@
+package io.polarj.tools.campaign;
+
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** A cluster on a {@link Site}, which ends with its sandbox. */
+@NullMarked
+public final class ThreeHosts implements Testbed {
+  public static final Set<Fault> FAULTS = Set.copyOf(EnumSet.range(Fault.IDLE, Fault.REPLACE));
+
+  private static final int HOSTS = 3;
+
+  private final Site site;
+  private final boolean processes;
+  private final String settings;
+  private List<SiteHost> bystanders = List.of();
+
+  /** {@code settings} has one on each line. */
+  public ThreeHosts(Site site, boolean processes, String settings) {
+    this.site = site;
+    this.processes = processes;
+    this.settings = settings;
+  }
+
+  @Override
+  public void start() throws IOException {
+    for (int i = 0; i < HOSTS; i++) {
+      site.addHost().receiveAll(); // fails now if nftables is missing
+    }
+    if (!processes) {
+      site.hosts().forEach(SiteHost::useThreads);
+    }
+    site.initCluster(settings);
+    site.install(site.hosts());
+    site.start(site.hosts());
+    site.log("three hosts serve");
+  }
+
+  public Site site() {
+    return site;
+  }
+
+  /** The hosts that the current round's faults do not affect. */
+  public List<SiteHost> bystanders() {
+    return bystanders;
+  }
+
+  @Override
+  public Injector chooseVictims(Round round) {
+    HostFaults faults = new HostFaults(site, round);
+    bystanders = faults.bystanders();
+    return faults;
+  }
+
+  @Override
+  public List<ProcessHandle> processes() {
+    return site.hosts().stream().flatMap(host -> host.processes().stream()).toList();
+  }
+}
