@@ -56,6 +56,9 @@ import org.slf4j.LoggerFactory;
  * writing to disk, as a crash would, and is safe at any time. All methods are called on the loop.
  */
 public final class ChunkServer {
+  /** The log message that {@code polarj bench restart} waits for. */
+  public static final String REJOINED = "all replicas have rejoined their groups";
+
   private static final Logger LOG = LoggerFactory.getLogger(ChunkServer.class);
   private static final long UPKEEP_NANOS = 20_000_000L;
   private static final long IDLE_UPKEEP_NANOS = 100_000_000L;
@@ -510,10 +513,7 @@ public final class ChunkServer {
   private void logWhenRejoined() {
     if (rejoining != null && rejoining.over(groups)) {
       rejoining = null;
-      LOG.info(
-          "node {}: all replicas have rejoined their groups, {} ms after start",
-          config.node(),
-          millisSinceStart());
+      LOG.info("node {}: {}, {} ms after start", config.node(), REJOINED, millisSinceStart());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.polarj.tools.campaign;
 
-import java.util.Objects;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.ChunkServerRole;
 import io.polarj.tools.support.Programs;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** The file systems of one host's ChunkServers, which can be filled. */

@@ -1,6 +1,7 @@
 package io.polarj.tools.trial;
 
 import io.polarj.server.config.StartException;
+import io.polarj.storage.chunkserver.ChunkServer;
 import io.polarj.tools.site.RoleJvm;
 import io.polarj.tools.site.Workspace;
 import java.io.IOException;
@@ -31,7 +32,6 @@ public final class RestartCommand implements Callable<Integer> {
   private static final long ROUNDS_MILLIS = 110_000;
 
   private static final String INFO_LOGGING = "-DPOLARJ_LOG_LEVEL=INFO";
-  private static final String REJOINED_MESSAGE = "every replica is back in its group";
 
   @Mixin private Workspace.OnLoopback workspace = new Workspace.OnLoopback();
 
@@ -117,7 +117,7 @@ public final class RestartCommand implements Callable<Integer> {
     victim.awaitReady();
     long cpu = victim.cpuNanos();
     long listens = System.nanoTime() - began;
-    victim.awaitOutput(REJOINED_MESSAGE);
+    victim.awaitOutput(ChunkServer.REJOINED);
     long serves = System.nanoTime() - began;
     return new Restart(listens / 1_000_000, serves / 1_000_000, cpu / 1_000_000);
   }
