@@ -2,6 +2,7 @@ package io.polarj.engine.api;
 
 import io.polarj.engine.error.EngineException;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The part of an {@link Engine} that begins transactions and opens tables in them. Thread-safe. */
@@ -46,6 +47,12 @@ public interface TransactionEngine extends EngineInfo {
    */
   default void awaitVisibleCommits(Transaction holder) {
     throw new EngineException.NotSupported("waiting for commits");
+  }
+
+  /** Empty on a replica, on a standby, and below format level 0.6. */
+  @Internal
+  default Optional<Receipts> receipts() {
+    return Optional.empty();
   }
 
   default XaBranches xaBranches() {

@@ -34,6 +34,7 @@ import io.polarj.engine.table.TableRegistry;
 import io.polarj.engine.trx.BackgroundRollbacks;
 import io.polarj.engine.trx.LoggedDdl;
 import io.polarj.engine.trx.PreparedTransactions;
+import io.polarj.engine.trx.PrimaryReceipts;
 import io.polarj.engine.trx.Purge;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.Transactions;
@@ -61,6 +62,7 @@ final class PrimaryComponents {
   final Dictionary dictionary;
   final PageMaintenance maintenance;
   final Transactions transactions;
+  final PrimaryReceipts receipts;
   final CatalogCache catalog;
   final TableRegistry tables;
   final ColumnCache columnCache;
@@ -103,16 +105,16 @@ final class PrimaryComponents {
       DatabaseStorage storage, EngineConfig config, boolean held, WarmStart warm, Clock clock) {
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
-    RecoveredTransactions recovered = new RecoveredTransactions();
+    RecoveredTransactions recovered = new RecoveredTransactions(clock);
     Kernel.Environment environment =
         new Kernel.Environment(
             hooks,
-            (_, _, type, payload) -> recovered.logical(type, payload),
+            (_, endLsn, type, payload) -> recovered.logical(endLsn, type, payload),
             () -> hooks.flushBound.lsn(),
             held ? STARTUP_REDO_HOLD : RedoRetention.NONE);
     Kernel kernel = Kernel.open(storage, config.kernel(), environment, warm);
     try {
-      recovered.checkpoint(kernel.redo().checkpoint().payload());
+      recovered.checkpoint(kernel.redo().checkpoint());
       PrimaryComponents components =
           new PrimaryComponents(storage, config, held, kernel, hooks, recovered, clock);
       components.start();
@@ -150,7 +152,8 @@ final class PrimaryComponents {
         new DatabaseClock(
             kernel, dictionary.tree(), hostClock, PrimaryWindow.usedMicros(dictionary, segments));
     dictionary.clock(clock::wallMillis);
-    transactions = new Transactions(table, undo, segments, kernel, clock);
+    transactions = new Transactions(table, undo, segments, kernel, clock, recovered.receipts());
+    receipts = new PrimaryReceipts(recovered.receipts(), kernel.redo());
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     catalog = new CatalogCache();
     dictionary.publishAll(catalog, dictionary.version());

@@ -11,6 +11,7 @@ import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.MetadataLockInfo;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
+import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Statistics;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableFile;
@@ -181,6 +182,13 @@ public final class PrimaryEngine implements ForwardedDdl {
   @Override
   public Statistics statistics() {
     return components.statistics;
+  }
+
+  @Override
+  public Optional<Receipts> receipts() {
+    return formatLevel().atLeast(FormatLevel.V0_6)
+        ? Optional.of(components.receipts)
+        : Optional.empty();
   }
 
   @Override

@@ -29,7 +29,11 @@ public enum LogicalType {
   /** u64 index id, u64 tree id of a released memtable or 0: an LSM tree's manifest changed. */
   LSM_SHAPE(20),
   /** u64 page number: the change buffer was created with this root. */
-  CHANGE_BUFFER(12);
+  CHANGE_BUFFER(12),
+  /** u64 session, u64 command, content: the receipt of this group's commit. */
+  RECEIPT(13),
+  /** All receipts that the primary keeps at a checkpoint; see {@code ReceiptTable}. */
+  RECEIPT_STATE(14);
 
   private static final LogicalType[] ALL = values();
 

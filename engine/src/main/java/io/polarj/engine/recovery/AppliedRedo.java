@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The redo that a replica has applied and its primary may not have flushed, with a summary of all
@@ -30,8 +31,8 @@ public final class AppliedRedo {
   /**
    * What recovery needs to know of the redo from its checkpoint to {@code endLsn}.
    *
-   * @param records in LSN order: those of files and timelines, and for each kind of transaction
-   *     record the one with the highest id, even if it precedes the checkpoint
+   * @param records in LSN order: those of files, timelines and current receipts, and for each kind
+   *     of transaction record the one with the highest id, even if it precedes the checkpoint
    * @param lastChanges the end LSN of each changed tablespace's last change
    */
   record Summary(long endLsn, List<Logical> records, Map<Integer, Long> lastChanges) {}
@@ -40,6 +41,11 @@ public final class AppliedRedo {
   private final Deque<Logical> filesAndTimelines = new ArrayDeque<>();
   private final Map<LogicalType, Logical> highestIds = new EnumMap<>(LogicalType.class);
   private final Long2LongHashMap lastChanges = new Long2LongHashMap(0);
+
+  /** The newest RECEIPT_STATE record, and each session's latest receipt after it. */
+  private @Nullable Logical receiptState;
+
+  private final Map<Long, Logical> receipts = new HashMap<>();
   private long trimmedLsn;
 
   public AppliedRedo(PendingRedo pending) {
@@ -74,6 +80,11 @@ public final class AppliedRedo {
       case FILE_CREATE, FILE_DROP, TIMELINE -> filesAndTimelines.add(record);
       case TRX_COMMIT, TRX_ROLLBACK, TRX_STATE ->
           highestIds.merge(record.type, record, (old, next) -> id(next) > id(old) ? next : old);
+      case RECEIPT -> receipts.put(id(record), record);
+      case RECEIPT_STATE -> {
+        receiptState = record;
+        receipts.clear();
+      }
       case DICTIONARY, FOREIGN, PURGE, DDL_LOCKS, STATISTICS, LSM_SHAPE, CHANGE_BUFFER -> {
         // They notify replicas. Recovery finds the same facts in pages.
       }
@@ -111,6 +122,10 @@ public final class AppliedRedo {
     }
     List<Logical> records = new ArrayList<>(highestIds.values());
     filesAndTimelines.stream().filter(it -> it.endLsn > checkpointLsn).forEach(records::add);
+    if (receiptState != null) {
+      records.add(receiptState);
+    }
+    records.addAll(receipts.values());
     records.sort(Comparator.comparingLong(Logical::endLsn));
     Map<Integer, Long> changed = new HashMap<>();
     lastChanges.forEachLong((spaceId, lsn) -> {

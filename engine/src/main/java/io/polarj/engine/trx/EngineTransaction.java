@@ -4,6 +4,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.Receipts.Receipt;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
@@ -55,6 +56,7 @@ public final class EngineTransaction implements Transaction {
 
   private boolean readNewest;
   private long commitLsn;
+  private Receipt receipt;
   private int statements;
 
   /** Written by the owner only, and positive for as long as another thread reads it. */
@@ -268,6 +270,10 @@ public final class EngineTransaction implements Transaction {
     readNewest = true;
   }
 
+  void receipt(Receipt ofCommit) {
+    receipt = ofCommit;
+  }
+
   @Override
   public void commit() {
     requireOpen();
@@ -284,7 +290,7 @@ public final class EngineTransaction implements Transaction {
     long newest = shared.table().newestEnd();
     try {
       if (lease != null) {
-        commitLsn = shared.end(id, lease, false);
+        commitLsn = shared.end(id, lease, false, receipt);
       }
     } finally {
       close();

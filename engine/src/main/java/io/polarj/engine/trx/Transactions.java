@@ -2,6 +2,7 @@ package io.polarj.engine.trx;
 
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.LongReads;
+import io.polarj.engine.api.Receipts.Receipt;
 import io.polarj.engine.clock.DatabaseClock;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
@@ -17,6 +18,7 @@ import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.trx.EndListener.TimedEnd;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -84,6 +86,7 @@ public final class Transactions {
   private final UndoSegments segments;
   private final DatabaseClock clock;
   private final RedoLog log;
+  private final ReceiptTable receipts;
   private final WriteThrottle throttle;
   private final SpaceReserve reserve;
   private final DurableEnds durableEnds;
@@ -105,7 +108,9 @@ public final class Transactions {
       UndoLog undoLog,
       UndoSegments segments,
       Kernel kernel,
-      DatabaseClock clock) {
+      DatabaseClock clock,
+      ReceiptTable receipts) {
+    this.receipts = receipts;
     this.clock = clock;
     this.table = table;
     this.rowLocks = new RowLocks(waitForGraph, table::running);
@@ -132,6 +137,7 @@ public final class Transactions {
     this.segments = null;
     this.clock = null;
     this.log = null;
+    this.receipts = null;
     this.throttle = null;
     this.reserve = null;
     this.backgroundRollbacks = null;
@@ -288,6 +294,11 @@ public final class Transactions {
 
   /** Logs and publishes a commit or rollback. Returns its LSN, which is not durable yet. */
   long end(long trxId, UndoLease lease, boolean rolledBack) {
+    return end(trxId, lease, rolledBack, null);
+  }
+
+  /** {@code receipt} may be null. */
+  long end(long trxId, UndoLease lease, boolean rolledBack, Receipt receipt) {
     Invariant.check(table.running(trxId), "Transactions", "a transaction ended twice");
     UndoSegment segment = lease.segment();
     boolean undone = rolledBack || lease.undone();
@@ -298,12 +309,18 @@ public final class Transactions {
       mtr.logical(
           rolledBack ? LogicalType.TRX_ROLLBACK : LogicalType.TRX_COMMIT,
           LogicalPayload.of(trxId, clock.wallMillis()));
+      if (receipt != null) {
+        mtr.logical(LogicalType.RECEIPT, ReceiptTable.encode(receipt));
+      }
       // A snapshot that sees this commit must find it in the segment (RowLog).
       synchronized (segment) {
         lsn =
             mtr.commit(
                 endOrder,
                 endLsn -> {
+                  if (receipt != null) {
+                    receipts.add(receipt, endLsn);
+                  }
                   publishEnd(trxId, endLsn, rolledBack ? 0 : lease.firstEvent());
                   reportEnd(trxId, endLsn, micros, segment);
                 });
@@ -434,8 +451,8 @@ public final class Transactions {
   }
 
   /**
-   * Logs the TRX_STATE record {u64 next id, u32 count, u64 active ids} and commits the
-   * mini-transaction.
+   * Logs the TRX_STATE record {u64 next id, u32 count, u64 active ids} and the receipts, and
+   * commits the mini-transaction.
    */
   public void logState(Mtr mtr) {
     synchronized (endOrder) {
@@ -445,6 +462,9 @@ public final class Transactions {
       out.putLong(state.nextId()).putInt(active.size());
       active.forEach(out::putLong);
       mtr.logical(LogicalType.TRX_STATE, out.array());
+      if (log.formatLevel().atLeast(FormatLevel.V0_6)) {
+        mtr.logical(LogicalType.RECEIPT_STATE, receipts.checkpoint());
+      }
       mtr.commit();
     }
   }

@@ -1,0 +1,164 @@
+package io.polarj.engine.trx;
+
+import io.polarj.engine.api.Receipts.Lookup;
+import io.polarj.engine.api.Receipts.Missing;
+import io.polarj.engine.api.Receipts.Receipt;
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.mtr.LogicalPayload;
+import io.polarj.engine.mtr.LogicalType;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The latest receipt of each session, bounded in size and age. Each checkpoint logs the whole
+ * table, so recovery rebuilds it from the redo that it reads anyway.
+ *
+ * <p>The table has every unreleased receipt above its <i>horizon</i>. Discarding one raises the
+ * horizon, so a missing receipt is never mistaken for a missing commit. Thread-safe.
+ */
+@NullMarked
+public final class ReceiptTable {
+  /** The table shares a redo group with the transaction state and the DDL locks. */
+  static final int MAX_BYTES = 256 * 1024;
+
+  /** Counted from the commit, or from the recovery that found it. */
+  static final Duration RETENTION = Duration.ofMinutes(10);
+
+  private static final int ID_BYTES = 2 * Long.BYTES;
+  private static final int ENTRY_HEADER_BYTES = Long.BYTES + Integer.BYTES;
+
+  private record Entry(Receipt receipt, long lsn, long addedNanos) {
+    int bytes() {
+      return ENTRY_HEADER_BYTES + ID_BYTES + receipt.content().length;
+    }
+  }
+
+  private final LongSupplier nanoTime;
+
+  /** By session, in LSN order. */
+  private final SequencedMap<Long, Entry> entries = new LinkedHashMap<>();
+
+  private int bytes;
+  private long horizonLsn;
+  private boolean stateRecovered;
+
+  public ReceiptTable(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** Calls must be in LSN order. */
+  synchronized void add(Receipt receipt, long lsn) {
+    release(receipt.session());
+    Entry entry = new Entry(receipt, lsn, nanoTime.getAsLong());
+    entries.put(receipt.session(), entry);
+    bytes += entry.bytes();
+    while (bytes > MAX_BYTES) {
+      discardOldest();
+    }
+  }
+
+  synchronized void release(long session) {
+    Entry entry = entries.remove(session);
+    if (entry != null) {
+      bytes -= entry.bytes();
+    }
+  }
+
+  private void discardOldest() {
+    Entry oldest = entries.firstEntry().getValue();
+    release(oldest.receipt.session());
+    horizonLsn = Math.max(horizonLsn, oldest.lsn);
+  }
+
+  /** Any commit of the command must lie above {@code afterLsn}. */
+  synchronized Lookup find(long session, long command, long afterLsn) {
+    Entry entry = entries.get(session);
+    if (entry != null && entry.receipt.command() >= command) {
+      return entry.receipt.command() == command ? entry.receipt : Missing.UNKNOWN;
+    }
+    return afterLsn >= horizonLsn ? Missing.NOT_COMMITTED : Missing.UNKNOWN;
+  }
+
+  /** The payload of a RECEIPT record. */
+  static byte[] encode(Receipt receipt) {
+    return ByteBuffer.allocate(ID_BYTES + receipt.content().length)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(receipt.session())
+        .putLong(receipt.command())
+        .put(receipt.content())
+        .array();
+  }
+
+  private static Receipt decode(byte[] payload) {
+    return new Receipt(
+        LogicalPayload.field(payload, 0),
+        LogicalPayload.field(payload, 1),
+        Arrays.copyOfRange(payload, ID_BYTES, payload.length));
+  }
+
+  /**
+   * Discards the expired receipts, and returns the payload of a RECEIPT_STATE record: the u64
+   * horizon, and {u64 LSN, u32 length, RECEIPT payload} for each receipt.
+   */
+  synchronized byte[] checkpoint() {
+    long now = nanoTime.getAsLong();
+    while (!entries.isEmpty()
+        && now - entries.firstEntry().getValue().addedNanos > RETENTION.toNanos()) {
+      discardOldest();
+    }
+    ByteBuffer out = ByteBuffer.allocate(Long.BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
+    out.putLong(horizonLsn);
+    for (Entry entry : entries.values()) {
+      byte[] payload = encode(entry.receipt);
+      out.putLong(entry.lsn).putInt(payload.length).put(payload);
+    }
+    return out.array();
+  }
+
+  /** Receives each logical record that recovery reads. */
+  public synchronized void recover(long endLsn, int type, byte[] payload) {
+    if (type == LogicalType.RECEIPT.code()) {
+      add(decode(payload), endLsn);
+    } else if (type == LogicalType.RECEIPT_STATE.code()) {
+      restore(payload);
+    }
+  }
+
+  private void restore(byte[] state) {
+    entries.clear();
+    bytes = 0;
+    horizonLsn = LogicalPayload.field(state, 0);
+    stateRecovered = true;
+    ByteBuffer in = ByteBuffer.wrap(state).order(ByteOrder.LITTLE_ENDIAN).position(Long.BYTES);
+    while (in.hasRemaining()) {
+      requireBytes(in, ENTRY_HEADER_BYTES);
+      long lsn = in.getLong();
+      int length = in.getInt();
+      requireBytes(in, length);
+      byte[] payload = new byte[length];
+      in.get(payload);
+      add(decode(payload), lsn);
+    }
+  }
+
+  private static void requireBytes(ByteBuffer in, int count) {
+    if (count < 0 || count > in.remaining()) {
+      throw new EngineException.Corruption("a RECEIPT_STATE record ends inside a receipt");
+    }
+  }
+
+  /**
+   * Ends a recovery. Without a state record, nothing is known of the redo before its checkpoint.
+   */
+  public synchronized void recoveredFrom(long checkpointLsn) {
+    if (!stateRecovered) {
+      horizonLsn = Math.max(horizonLsn, checkpointLsn);
+    }
+  }
+}

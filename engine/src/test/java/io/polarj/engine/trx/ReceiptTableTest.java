@@ -1,0 +1,87 @@
+package io.polarj.engine.trx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.api.Receipts;
+import io.polarj.engine.api.Receipts.Lookup;
+import io.polarj.engine.api.Receipts.Missing;
+import io.polarj.engine.api.Receipts.Receipt;
+import io.polarj.engine.mtr.LogicalType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+final class ReceiptTableTest {
+  private record Command(long number, long afterLsn, byte @Nullable [] committed) {}
+
+  private long nanos;
+  private final ReceiptTable table = new ReceiptTable(() -> nanos);
+
+  /** Only the runs with large receipts or long pauses may lose any. */
+  @Test
+  void aPrimaryAndItsSuccessorNeverGiveAWrongOutcome() {
+    for (int seed = 0; seed < 20; seed++) {
+      assertThat(unknownOutcomes(seed, 50, 1)).as("seed %d", seed).isZero();
+      assertThat(unknownOutcomes(seed, Receipts.MAX_CONTENT_BYTES, 1))
+          .as("seed %d", seed)
+          .isPositive();
+      assertThat(unknownOutcomes(seed, 50, ReceiptTable.RETENTION.toNanos() / 50))
+          .as("seed %d", seed)
+          .isPositive();
+    }
+  }
+
+  private int unknownOutcomes(int seed, int maxContentBytes, long stepNanos) {
+    Random random = new Random(seed);
+    ReceiptTable primary = new ReceiptTable(() -> nanos);
+    ReceiptTable successor = new ReceiptTable(() -> nanos);
+    Map<Long, Command> latest = new HashMap<>();
+    for (long lsn = 1; lsn < 500; lsn++, nanos += stepNanos) {
+      long session = random.nextInt(200);
+      primary.release(session);
+      byte[] content = random.nextBoolean() ? new byte[random.nextInt(maxContentBytes)] : null;
+      latest.put(session, new Command(lsn, lsn - 1, content));
+      if (content != null) {
+        random.nextBytes(content);
+        Receipt receipt = new Receipt(session, lsn, content);
+        primary.add(receipt, lsn);
+        successor.recover(lsn, LogicalType.RECEIPT.code(), ReceiptTable.encode(receipt));
+      }
+      if (lsn % 90 == 0) {
+        byte[] state = primary.checkpoint();
+        assertThat(state.length).isLessThanOrEqualTo(Long.BYTES + ReceiptTable.MAX_BYTES);
+        successor = new ReceiptTable(() -> nanos);
+        successor.recover(lsn, LogicalType.RECEIPT_STATE.code(), state);
+      }
+    }
+    successor.recoveredFrom(450);
+    return check(seed, primary, latest) + check(seed, successor, latest);
+  }
+
+  private static int check(int seed, ReceiptTable checked, Map<Long, Command> latest) {
+    int unknown = 0;
+    for (Map.Entry<Long, Command> entry : latest.entrySet()) {
+      Command command = entry.getValue();
+      Lookup found = checked.find(entry.getKey(), command.number(), command.afterLsn());
+      if (found == Missing.UNKNOWN) {
+        unknown++;
+      } else {
+        assertThat(found instanceof Receipt receipt ? receipt.content() : null)
+            .as("seed %d", seed)
+            .isEqualTo(command.committed());
+      }
+    }
+    return unknown;
+  }
+
+  @Test
+  void aCheckpointWithoutReceiptsHidesEarlierOutcomes() {
+    table.recoveredFrom(100);
+    assertThat(table.find(1, 1, 99)).isEqualTo(Missing.UNKNOWN);
+    assertThat(table.find(1, 1, 100)).isEqualTo(Missing.NOT_COMMITTED);
+  }
+}
