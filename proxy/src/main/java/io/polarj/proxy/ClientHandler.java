@@ -30,6 +30,7 @@ import io.polarj.sql.session.ClientTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,8 @@ import org.slf4j.LoggerFactory;
 final class ClientHandler extends ChannelInboundHandlerAdapter
     implements SessionIo, LocalLink.Receiver, ClientThread.Client {
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
+
+  private static final SecureRandom SESSION_KEYS = new SecureRandom();
 
   /** Drivers send a few commands ahead, and pausing a socket costs a system call. */
   private static final int MAX_BACKLOG = 4;
@@ -105,7 +108,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
             this,
             shared.backends(),
             SystemClock.INSTANCE,
-            new ProxySession.Client(address, shared.tls() != null, shared.connectionIds(), memory));
+            new ProxySession.Client(
+                address,
+                shared.tls() != null,
+                shared.connectionIds(),
+                memory,
+                SESSION_KEYS.nextLong() | 1));
   }
 
   /** Called on the loop. */

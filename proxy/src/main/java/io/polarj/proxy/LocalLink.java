@@ -176,8 +176,9 @@ final class LocalLink implements SessionIo.Link {
               command.declineReport(),
               command.restricted(),
               command.changes(),
-              command.latestCommit());
-      case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice());
+              command.latestCommit(),
+              command.ticket());
+      case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice(), data.last());
       default -> frame;
     };
   }

@@ -122,24 +122,27 @@ final class ProxyFailoverTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  void idleSessionsSurviveAFailover(String fault) throws Exception {
+  void sessionsSurviveAFailover(String fault) throws Exception {
     boolean processes = !fault.equals("fence");
     try (ProxiedCluster cluster = new ProxiedCluster(data, 1, processes, "");
         SqlSession idle = cluster.open("mysql", "");
         SqlSession inTransaction = cluster.open("mariadb", "");
         SqlSession bulky = cluster.open("mariadb", "")) {
       idle.run("SET @v = 7", "CREATE TEMPORARY TABLE small SELECT 8 AS n", "DO GET_LOCK('l', 0)");
-      inTransaction.run("BEGIN", "INSERT INTO t (v) VALUES ('lost')");
+      inTransaction.run("BEGIN", "INSERT INTO t (v) VALUES ('lost')", "SET @inside = 5");
       bulky.run(BIG_TEMPORARY_TABLE);
       startEvents(cluster);
       Optional<ProcessHandle> victim =
           processes ? signalPrimary(cluster, fault) : fencePrimary(cluster);
       try {
-        ProxiedCluster.await().until(() -> !inTransaction.connection().isValid(60));
+
         ProxiedCluster.await().until(() -> !bulky.connection().isValid(60));
         assertThat(idle.connection().isValid(60)).isTrue();
         idle.run("INSERT INTO t (v) SELECT CONCAT(@v, n, RELEASE_LOCK('l')) FROM small");
         assertThat(idle.run("SELECT GROUP_CONCAT(v) FROM t")).isEqualTo("781");
+        assertThat(inTransaction.connection().isValid(60)).isTrue();
+        assertThat(inTransaction.fails(1213, "COMMIT")).contains("failover");
+        assertThat(inTransaction.run("SELECT @inside")).isEqualTo("5");
         assertEventsContinueWithoutRepeats(cluster);
       } finally {
         victim.ifPresent(ProcessHandle::destroyForcibly);

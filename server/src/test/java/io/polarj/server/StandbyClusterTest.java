@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -299,6 +300,44 @@ class StandbyClusterTest {
         east.tool("standby", "promote").done();
         assertThat(inEast.run(insert, read)).isEqualTo("east3");
         assertThat(inEast.run("SET polarj_read_consistency = DEFAULT", level)).isEqualTo("strict");
+      }
+    }
+  }
+
+  @Test
+  void proxiedWritesTakeEffectOnceThroughARoleSwapAndAPromotion(
+      @TempDir Path first, @TempDir Path second) throws Exception {
+    String insert = "INSERT INTO app.t VALUES ()";
+    try (Site east = new Site(first);
+        Site west = new Site(second)) {
+      east.configure("drain.timeout = 1s");
+      east.up(1, null);
+      execute(
+          east.port,
+          "CREATE DATABASE app",
+          "CREATE TABLE app.t (id INT AUTO_INCREMENT PRIMARY KEY)");
+      west.configure("");
+      west.up(0, east);
+      try (SqlSession early = east.throughProxy();
+          SqlSession late = east.throughProxy()) {
+        early.run(insert, "BEGIN", insert);
+        late.run("BEGIN", insert, "SET @inside = 'kept'");
+        west.tool("standby", "switchover").done();
+        early.fails(1213, "COMMIT");
+        early.fails(1290, insert);
+        east.tool("standby", "promote").done();
+        late.fails(1213, "COMMIT");
+
+        // The switchover cuts the waiting statement off, and the next primary runs it.
+        late.run("BEGIN", "SELECT * FROM app.t FOR UPDATE");
+        CompletableFuture<String> waiting = early.start(insert);
+        String waiters =
+            "SELECT COUNT(*) n FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'";
+        await().atMost(LIMIT).until(() -> query(east.port, waiters, "n") == 1);
+        east.tool("switchover").done();
+        waiting.get();
+        assertThat(late.run("ROLLBACK", "SELECT CONCAT(@inside, COUNT(*)) FROM app.t"))
+            .isEqualTo("kept2");
       }
     }
   }

@@ -1,7 +1,9 @@
 package io.polarj.proxy.routing;
 
 import io.polarj.polarctrl.topology.Member;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One run of a node in one role. A node that restarts or changes its role is a new backend.
@@ -25,6 +27,11 @@ public final class Backend {
   private static final long PRIMARY_BACKOFF_NANOS = 100_000_000L;
   private static final long REPLICA_BACKOFF_NANOS = 1_000_000_000L;
 
+  /** An older position could precede the receipts that a primary has discarded. */
+  static final long POSITION_REFRESH_NANOS = 10_000_000_000L;
+
+  private final AtomicReference<Position> receiptPosition = new AtomicReference<>(Position.NONE);
+  private volatile Long refreshedNanos;
   private final Member member;
   private final Role role;
   private final boolean remote;
@@ -88,5 +95,25 @@ public final class Backend {
 
   void failed(long nowNanos) {
     failedAtNanos = nowNanos;
+  }
+
+  /** The newest position that the node has reported to any session. */
+  Position receiptPosition() {
+    return receiptPosition.get();
+  }
+
+  void advanceReceiptPosition(Position reported) {
+    if (reported.lsn() > receiptPosition.get().lsn()) {
+      receiptPosition.accumulateAndGet(reported, (a, b) -> a.lsn() > b.lsn() ? a : b);
+    }
+  }
+
+  /** Whether the caller should request a position now. A race only causes a second request. */
+  boolean takePositionRefresh(long nowNanos) {
+    boolean due = refreshedNanos == null || nowNanos - refreshedNanos > POSITION_REFRESH_NANOS;
+    if (due) {
+      refreshedNanos = nowNanos;
+    }
+    return due;
   }
 }

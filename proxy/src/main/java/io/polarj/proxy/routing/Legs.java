@@ -24,6 +24,12 @@ final class Legs {
     /** See {@link LinkFrame.Status#restrictsReads}. */
     boolean restrictsReads;
 
+    /** See {@link LinkFrame.Status#restartable}. */
+    boolean restartable;
+
+    /** See {@link LinkFrame.Status#receiptPosition}. */
+    boolean acceptsTickets;
+
     /** Whether the client's next packet was sent before the node asked for it. */
     boolean sentAhead;
 

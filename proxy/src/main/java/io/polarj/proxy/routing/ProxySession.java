@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.util.ReferenceCountUtil;
 import io.polarj.platform.clock.Clock;
 import io.polarj.proxy.routing.Backend.Role;
 import io.polarj.proxy.routing.Legs.Leg;
@@ -15,6 +16,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.link.LinkFrame.Ticket;
 import io.polarj.sql.protocol.link.ProxiedTls;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
@@ -29,9 +31,11 @@ import java.util.function.LongSupplier;
 /**
  * Routes the commands of one client, one at a time, and moves its session between nodes.
  *
- * <p>A command runs again only if its node said that it had no effect, or if it cannot have had a
- * durable one. If a node is lost together with a transaction, with state that the proxy lacks, or
- * with any other command, the client's connection is closed. Confined to one event loop.
+ * <p>A command runs again only if its node said that it had no effect, if it cannot have had a
+ * durable one, or with a ticket by which the primary finds the outcome of its earlier {@link
+ * Attempts}. The primary also reports a lost transaction to the client. If a node is lost with
+ * state that the proxy lacks, or with any other command, the client's connection is closed.
+ * Confined to one event loop.
  */
 public final class ProxySession {
   static final long OPEN_TIMEOUT_NANOS = 5_000_000_000L;
@@ -53,12 +57,13 @@ public final class ProxySession {
   /** While the proxy stops, a session that has just been active gets this long to be told so. */
   static final long STOP_LINGER_NANOS = 250_000_000L;
 
-  /** What the proxy knows of a client before its login. */
+  /** What the proxy knows of a client before its login. {@code sessionKey} is unique, and not 0. */
   public record Client(
       InetAddress address,
       boolean tlsOffered,
       LongSupplier connectionIds,
-      ConnectionMemory memory) {}
+      ConnectionMemory memory,
+      long sessionKey) {}
 
   private final SessionIo io;
   private final Backends backends;
@@ -70,6 +75,7 @@ public final class ProxySession {
   private final ArrayDeque<Packet> queue = new ArrayDeque<>();
   private long connectionId;
   private long reads;
+  private long commands;
   private int failedBulkyOpens;
   private boolean greeted;
   private boolean draining;
@@ -95,6 +101,17 @@ public final class ProxySession {
 
   /** Until the position arrives, the request goes to no node. It could otherwise serve the next. */
   private boolean positionWanted;
+
+  /**
+   * Whether a primary has accepted tickets. The format level then ensures that all nodes know them.
+   */
+  private boolean ticketsKnown;
+
+  /** Whether the holder was lost, and no primary has replaced its transaction yet. */
+  private boolean transactionLost;
+
+  /** The end of the running command's reply, until its report arrives. */
+  private ByteBuf lastData;
 
   private boolean packetWanted;
   private boolean activityShown;
@@ -136,13 +153,14 @@ public final class ProxySession {
         greeted = true;
         greeter.received(leg.backend, data.bytes(), clock.nanoTime());
       }
-      case LinkFrame.Data data -> {
-        greeted = true;
-        if (request != null) {
-          request.answered = true;
-        }
-        io.sendToClient(data.bytes());
+      case LinkFrame.Data data when data.last() -> lastData = data.bytes();
+      case LinkFrame.Data data -> forward(data.bytes());
+      case Position position -> leg.backend.advanceReceiptPosition(position);
+      case Signal.SIDE_EFFECT -> {
+        request.attempts.sideEffectAnnounced();
+        link.send(Signal.SIDE_EFFECT);
       }
+      case Signal.OUTCOME_UNKNOWN -> failUnknown("the primary");
       case Report report -> reported(leg, report);
       case Signal.WANT_PACKET -> packetWanted = true;
       case Signal.START_TLS -> io.startTls();
@@ -152,6 +170,20 @@ public final class ProxySession {
       default -> throw new IllegalStateException("a node sent " + frame.getClass().getSimpleName());
     }
     advance();
+  }
+
+  private void forward(ByteBuf bytes) {
+    greeted = true;
+    if (request != null) {
+      request.answered = true;
+    }
+    io.sendToClient(bytes);
+  }
+
+  private ByteBuf takeLastData() {
+    ByteBuf bytes = lastData;
+    lastData = null;
+    return bytes;
   }
 
   public void linkClosed(SessionIo.Link link) {
@@ -174,7 +206,7 @@ public final class ProxySession {
   }
 
   public void clientClosed() {
-    close(!queue.isEmpty() && new Request(queue.getLast()).quits());
+    close(!queue.isEmpty() && new Request(queue.getLast(), 0).quits());
   }
 
   /**
@@ -188,7 +220,7 @@ public final class ProxySession {
 
   /** Withheld state may be a cursor that the client is fetching. */
   private boolean drained() {
-    return draining && holder == null && !primaryWithholds;
+    return draining && holder == null && !transactionLost && !primaryWithholds;
   }
 
   /** Whether the session only waits for its client, so that one tick per second suffices. */
@@ -230,7 +262,12 @@ public final class ProxySession {
     if (stuck || (gone && leg.home())) {
       lost(leg);
     } else if (leg.home()) {
-      return;
+      if (leg.acceptsTickets
+          && leg != running
+          && leg != holder
+          && leg.backend.takePositionRefresh(now)) {
+        leg.link.send(Signal.WANT_POSITION);
+      }
     } else if (leg == running) {
       if (gone && leg != holder && !request.answered) {
         lost(leg);
@@ -247,7 +284,7 @@ public final class ProxySession {
   private void checkTimeouts(long now) {
     if (status == null || request != null) {
       if (now - sinceNanos > backends.primaryWaitNanos()) {
-        fail(
+        refuse(
             SqlError.SERVER_SHUTDOWN,
             "No primary is available, and nothing was executed. Retry, or check `polarj status`.");
       }
@@ -281,7 +318,15 @@ public final class ProxySession {
     }
     Packet packet = queue.element();
     if (!running.sentAhead) {
-      send(running, packet, false, false, false, ProxiedTls.describe(io.tls()), Position.NONE);
+      send(
+          running,
+          packet,
+          false,
+          false,
+          false,
+          ProxiedTls.describe(io.tls()),
+          Position.NONE,
+          Ticket.NONE);
     }
     running.sentAhead = !packetWanted;
     if (packetWanted) {
@@ -294,7 +339,7 @@ public final class ProxySession {
     if (queue.isEmpty()) {
       return false;
     }
-    request = new Request(queue.remove());
+    request = new Request(queue.remove(), ++commands);
     sinceNanos = clock.nanoTime();
     if (request.quits()) {
       close(true);
@@ -333,7 +378,10 @@ public final class ProxySession {
         shouldDeclineReport(leg),
         request.restricted,
         leg.state.catchUp(),
-        Objects.requireNonNullElse(latestCommit, Position.NONE));
+        Objects.requireNonNullElse(latestCommit, Position.NONE),
+        leg.home() && !request.restricted
+            ? request.attempts.begin(leg, transactionLost)
+            : Ticket.NONE);
   }
 
   private boolean shouldDeclineReport(Leg leg) {
@@ -361,7 +409,8 @@ public final class ProxySession {
       boolean declineReport,
       boolean restricted,
       List<StateChange> changes,
-      Position latestCommit) {
+      Position latestCommit,
+      Ticket ticket) {
     leg.link.send(
         new LinkFrame.Command(
             packet.payload(),
@@ -371,14 +420,15 @@ public final class ProxySession {
             declineReport,
             restricted,
             changes,
-            latestCommit));
+            latestCommit,
+            ticket));
   }
 
   /** Returns null if the request must wait for a primary. */
   private Leg choose() {
     request.movableQuery = false;
     request.restricted = false;
-    if (request.primaryOnly) {
+    if (request.primaryOnly || transactionLost || request.attempts.inDoubt()) {
       return home();
     }
     if (holder != null) {
@@ -468,11 +518,19 @@ public final class ProxySession {
             purpose == Purpose.LOGIN
                 ? greeter.begin(backend, connectionId, clock.nanoTime())
                 : leg.state.catchUp(),
-            true));
+            true,
+            client.sessionKey()));
     return leg;
   }
 
   private void reported(Leg leg, Report report) {
+    if (leg == running && lastData != null) {
+      forward(takeLastData());
+    }
+    leg.restartable = report.status().restartable();
+    leg.acceptsTickets = !report.status().receiptPosition().equals(Position.NONE);
+    leg.backend.advanceReceiptPosition(report.status().receiptPosition());
+    ticketsKnown |= leg.acceptsTickets;
     leg.strict = report.status().strict();
     leg.declinesReports = report.status().declinesReports();
     leg.restrictsReads = report.status().restrictsReads();
@@ -500,6 +558,7 @@ public final class ProxySession {
     if (leg.home()) {
       primaryWithholds = status.withholds();
     }
+    transactionLost = false;
     trackHolder(leg, report);
     leg.ready = true;
     stopRunning();
@@ -540,7 +599,8 @@ public final class ProxySession {
       request =
           new Request(
               new Packet(
-                  Unpooled.wrappedBuffer(report.rest()), report.restSequence(), Discard.NONE));
+                  Unpooled.wrappedBuffer(report.rest()), report.restSequence(), Discard.NONE),
+              ++commands);
     }
     switch (report.outcome()) {
       case REPORT -> request.report = true;
@@ -598,16 +658,12 @@ public final class ProxySession {
   /** The link has broken, or its node was replaced. */
   private void lost(Leg leg) {
     leg.backend.failed(clock.nanoTime());
-    if (leg == holder
+    if ((leg == holder && !mayLoseTransaction())
         || (leg.home() && primaryWithholds)
         || (leg == running && !mayRunAgain(leg))) {
-      fail(
-          SqlError.NET_ERROR_ON_WRITE,
-          "The connection to node "
-              + leg.backend.member().name()
-              + " was lost. The outcome of the statement is unknown; check it before you retry.");
+      failUnknown("node " + leg.backend.member().name());
     } else if (refusedBulk(leg) && ++failedBulkyOpens >= MAX_BULKY_OPENS) {
-      fail(
+      refuse(
           SqlError.PROXY_MEMORY_LIMIT,
           "Connection closed. The primary did not accept the variables and statements of this"
               + " session, and nothing was executed. Reconnect, and keep fewer.");
@@ -615,8 +671,14 @@ public final class ProxySession {
       if (!leg.home() && (leg == running || leg == chosen) && request.report) {
         request.failedOn(leg.backend);
       }
+      transactionLost |= leg == holder;
       release(leg, false);
     }
+  }
+
+  /** A command that runs aside still relies on the transaction. */
+  private boolean mayLoseTransaction() {
+    return ticketsKnown && holder.restartable && (running == null || running == holder);
   }
 
   private boolean refusedBulk(Leg leg) {
@@ -627,13 +689,23 @@ public final class ProxySession {
     if (request == null) {
       return !greeted;
     }
-    return !request.answered
-        && (!leg.home() || request.restricted || request.intent(store).repeatable());
+    if (request.answered) {
+      return false;
+    }
+    // Inside a transaction, BEGIN commits.
+    return !leg.home()
+        || request.restricted
+        || (leg != holder && request.intent(store).repeatable())
+        || request.attempts.retryAfterLoss(
+            leg.backend, clock.nanoTime(), backends.primaryWaitNanos());
   }
 
   /** Closes a leg. A request that it was given is routed again. */
   private void release(Leg leg, boolean orderly) {
     legs.close(leg, orderly);
+    if (leg == running) {
+      ReferenceCountUtil.release(takeLastData());
+    }
     if (leg == running && status == null) {
       running = null; // The login keeps its deadline.
     } else if (leg == running) {
@@ -644,6 +716,23 @@ public final class ProxySession {
     }
     if (leg == holder) {
       holder = null;
+    }
+  }
+
+  private void failUnknown(String node) {
+    fail(
+        SqlError.NET_ERROR_ON_WRITE,
+        "The connection to "
+            + node
+            + " was lost. The outcome of the statement is unknown; check it before you retry.");
+  }
+
+  /** Fails with an error that says that nothing was executed, if that is certain. */
+  private void refuse(SqlError error, String message) {
+    if (request != null && request.attempts.inDoubt()) {
+      failUnknown("the primary");
+    } else {
+      fail(error, message);
     }
   }
 
@@ -673,6 +762,7 @@ public final class ProxySession {
       return;
     }
     closed = true;
+    ReferenceCountUtil.release(takeLastData());
     cancelOffloaded();
     legs.all().forEach(leg -> legs.close(leg, orderly || !leg.home()));
     if (request != null) {

@@ -36,6 +36,7 @@ final class Request {
   private static final int MAX_INSPECTED_BYTES = 4096;
 
   final Packet packet;
+  final Attempts attempts;
 
   /** Whether only the primary remains to run the command. */
   boolean primaryOnly;
@@ -64,7 +65,8 @@ final class Request {
   /** The primary's commit position, fetched after the command arrived; null until then. */
   Position latestCommit;
 
-  Request(Packet packet) {
+  Request(Packet packet, long number) {
+    attempts = new Attempts(number);
     this.packet = packet;
   }
 

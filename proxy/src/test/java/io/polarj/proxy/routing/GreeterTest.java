@@ -56,7 +56,8 @@ final class GreeterTest {
                 InetAddress.getLoopbackAddress(),
                 false,
                 () -> ++connectionIds,
-                new ConnectionMemory(new MemoryPool(16 << 20))));
+                new ConnectionMemory(new MemoryPool(16 << 20)),
+                1));
 
     Client() {
       session.tick();
@@ -81,7 +82,8 @@ final class GreeterTest {
     void nodeSends(byte[] payload) {
       session.received(
           this,
-          new LinkFrame.Data(Unpooled.buffer().writeIntLE(payload.length).writeBytes(payload)));
+          new LinkFrame.Data(
+              Unpooled.buffer().writeIntLE(payload.length).writeBytes(payload), false));
     }
 
     @Override

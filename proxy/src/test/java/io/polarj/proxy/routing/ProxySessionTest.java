@@ -23,6 +23,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.protocol.link.LinkFrame.Ticket;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.StateKey;
@@ -49,18 +50,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Scripts the nodes of a cluster in virtual time. Node {@code a} starts as the primary. */
 final class ProxySessionTest {
   private static final Status IDLE =
-      new Status(false, false, true, false, 3600, 1 << 20, true, true, true);
+      new Status(false, false, true, false, 3600, 1 << 20, true, true, true, false, Position.NONE);
   private static final Status IN_TRANSACTION =
-      new Status(true, false, true, false, 3600, 1 << 20, true, true, true);
+      new Status(true, false, true, false, 3600, 1 << 20, true, true, true, false, Position.NONE);
   private static final Status WITHHOLDING =
-      new Status(false, true, true, false, 3600, 1 << 20, true, true, true);
+      new Status(false, true, true, false, 3600, 1 << 20, true, true, true, false, Position.NONE);
   private static final Status RELEASE_0_4 =
-      new Status(false, false, true, false, 3600, 1 << 20, false, false, false);
+      new Status(
+          false, false, true, false, 3600, 1 << 20, false, false, false, false, Position.NONE);
   private static final StateKey X = Kind.USER_VARIABLE.key("x");
 
   private Backends backends = new Backends(Duration.ofSeconds(30), Set.of(), Locality.ONE_HOST);
   private long nanos;
   private long term;
+  private Status idleStatus = IDLE;
   private final Set<String> nodesOfRelease04 = new HashSet<>();
   private final MemoryPool memory = new MemoryPool(16 << 20);
   private long connectionIds;
@@ -79,7 +82,8 @@ final class ProxySessionTest {
                 InetAddress.getLoopbackAddress(),
                 false,
                 () -> ++connectionIds,
-                new ConnectionMemory(memory)));
+                new ConnectionMemory(memory),
+                1));
     FakeLink running;
     boolean closed;
     boolean acceptsLinks = true;
@@ -113,7 +117,7 @@ final class ProxySessionTest {
       }
 
       Status idle() {
-        return nodesOfRelease04.contains(node) ? RELEASE_0_4 : IDLE;
+        return nodesOfRelease04.contains(node) ? RELEASE_0_4 : idleStatus;
       }
 
       boolean mayDecline() {
@@ -300,7 +304,10 @@ final class ProxySessionTest {
   @ParameterizedTest
   @ValueSource(strings = {"SELECT", "SET"})
   void noPositionIsFetchedUnlessBothNodesReportAStrictSession(String sql) {
-    client.run(sql, new Status(false, false, true, false, 3600, 1 << 20, false, true, true));
+    client.run(
+        sql,
+        new Status(
+            false, false, true, false, 3600, 1 << 20, false, true, true, false, Position.NONE));
     client.fetchesPositions = true;
     assertThat(positionSentTo(client.run("SELECT", IDLE))).isEqualTo(Position.NONE);
     assertThat(client.positionRequests).isZero();
@@ -330,7 +337,10 @@ final class ProxySessionTest {
     client.run("SELECT 1", IDLE);
     client.run("BEGIN", IN_TRANSACTION);
     client.run("SELECT 2", IN_TRANSACTION);
-    client.run("COMMIT", new Status(false, false, false, false, 3600, 1 << 20, true, true, true));
+    client.run(
+        "COMMIT",
+        new Status(
+            false, false, false, false, 3600, 1 << 20, true, true, true, false, Position.NONE));
     client.run("SELECT 3", IDLE);
     client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);
     client.run("COMMIT", IDLE);
@@ -602,7 +612,10 @@ final class ProxySessionTest {
   void aPrimaryThatCannotRestrictReadsGetsNone() {
     nodesOfRelease04.add("a");
     runOn("a");
-    client.run("SET", new Status(false, false, true, false, 3600, 1 << 20, true, true, false));
+    client.run(
+        "SET",
+        new Status(
+            false, false, true, false, 3600, 1 << 20, true, true, false, false, Position.NONE));
     assertThat(route(false)).matches("[bc]");
   }
 
@@ -639,7 +652,7 @@ final class ProxySessionTest {
     topology("a", "b", "c");
     client.query("SELECT").breaks();
     assertThat(client.executed).containsExactlyInAnyOrder("b:SELECT", "c:SELECT");
-    client.running.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8)));
+    client.running.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8), false));
     client.running.breaks();
     assertThat(client.executed).hasSize(2);
     assertThat(client.received).hasToString("row");
@@ -768,5 +781,91 @@ final class ProxySessionTest {
     elapse(ProxySession.STOP_LINGER_NANOS);
     assertThat(client.received).isEmpty();
     assertThat(client.closed).isTrue();
+  }
+
+  private static Status withReceipts(long lsn, boolean holdsNode, boolean restartable) {
+    return new Status(
+        holdsNode,
+        false,
+        true,
+        false,
+        3600,
+        1 << 20,
+        true,
+        true,
+        true,
+        restartable,
+        new Position(lsn, 1));
+  }
+
+  private void connectWithReceipts() {
+    idleStatus = withReceipts(10, false, false);
+    client = new Client();
+  }
+
+  private Ticket lastTicket() {
+    return ((Command) client.running.frames.getLast()).ticket();
+  }
+
+  @Test
+  void aRetryKeepsItsFirstPositionThroughASecondFailover() {
+    connectWithReceipts();
+    client.run("BEGIN", withReceipts(20, true, true));
+    client.query("COMMIT").receive(new LinkFrame.Data(Unpooled.copiedBuffer("ok", UTF_8), true));
+    idleStatus = withReceipts(30, false, false);
+    promote("b", "c");
+    promote("c", "a");
+    assertThat(client.executed).containsExactly("a:BEGIN", "a:COMMIT", "b:COMMIT", "c:COMMIT");
+    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), true));
+    assertThat(client.received).isEmpty();
+    client.running.report(Outcome.DONE, idleStatus);
+    client.query("DELETE");
+    assertThat(lastTicket()).isEqualTo(new Ticket(3, Position.NONE, false));
+  }
+
+  @Test
+  void aNodeWithoutReceiptsGetsNoTicket() {
+    client.query("DELETE");
+    assertThat(lastTicket()).isEqualTo(Ticket.NONE);
+  }
+
+  @Test
+  void aCommandInDoubtIsNeverSaidNotToHaveRun() {
+    connectWithReceipts();
+    client.query("DELETE");
+    promote("", "b");
+    elapse(backends.primaryWaitNanos());
+    assertThat(client.received).contains("is unknown");
+  }
+
+  @Test
+  void aCommandThatOutlivesSeveralPrimariesIsGivenUp() {
+    connectWithReceipts();
+    client.query("DELETE");
+    for (int i = 0; i < Attempts.MAX_LOST_PRIMARIES; i++) {
+      promote("a", "b");
+    }
+    assertThat(client.executed).hasSize(Attempts.MAX_LOST_PRIMARIES);
+    assertThat(client.received).contains("is unknown");
+  }
+
+  @Test
+  void thePrimaryReportsATransactionThatAReplicaHasLost() {
+    connectWithReceipts();
+    client.run("START TRANSACTION READ ONLY", withReceipts(10, true, true)).breaks();
+    assertThat(client.query("SELECT 1").node).isEqualTo("a");
+    assertThat(lastTicket().transactionLost()).isTrue();
+  }
+
+  @Test
+  void anIdleProxyKeepsItsPositionRecent() {
+    connectWithReceipts();
+    Client.FakeLink home = client.links.getFirst();
+    elapse(Backend.POSITION_REFRESH_NANOS);
+    assertThat(home.frames.getLast()).isEqualTo(LinkFrame.Signal.WANT_POSITION);
+    home.receive(new Position(99, 1));
+    client.query("DELETE");
+    promote("b", "c");
+    assertThat(lastTicket().lostAfter().lsn()).isEqualTo(99);
   }
 }

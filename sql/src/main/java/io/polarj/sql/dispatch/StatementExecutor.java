@@ -247,6 +247,9 @@ public final class StatementExecutor {
     }
     session.audit().runs(statement, outline, parameters, session.currentSchema());
     new Authorizer(session).check(statement);
+    if (mayHaveSideEffect(statement)) {
+      session.placement().beforeSideEffect();
+    }
     CatalogLimit.check(statement, session);
     StoredDefinitions.requireFormat(statement, outline, session);
     // The plan of any other statement has its warnings.
@@ -299,6 +302,15 @@ public final class StatementExecutor {
   /** Returns the storage for a cursor, which the caller must close. */
   public RowQueue newCursorRows() {
     return engine.newCursorRows(session);
+  }
+
+  /** A statement that a replica may try announces its side effects when it reaches them. */
+  private static boolean mayHaveSideEffect(Statement statement) {
+    return switch (statement) {
+      case Show _, LoadData _, SessionCommand.XaRecover _ -> false;
+      case Statement.Ddl ddl -> !ddl.temporary();
+      default -> !runsOnReplicas(statement);
+    };
   }
 
   /** Whether a replica may try the statement for a proxied session. Its plan can still object. */

@@ -205,6 +205,6 @@ public final class ClientSession {
   /** Interrupts the running statement and ends the connection. Thread-safe. */
   public void close() {
     closed = true;
-    server.services().sessions().disconnect(session);
+    server.services().sessions().disconnectIfRegistered(session);
   }
 }

@@ -94,6 +94,9 @@ public final class CommandPhase implements AutoCloseable {
   private boolean multiStatements;
   private boolean ended;
 
+  /** Whether the {@link ProtocolState} may have changed other than by a statement. */
+  private boolean renegotiated = true;
+
   CommandPhase(
       PacketChannel channel, ServerContext server, Session session, Handshake handshake, int caps) {
     this.channel = channel;
@@ -170,9 +173,19 @@ public final class CommandPhase implements AutoCloseable {
   }
 
   private final class ProtocolState implements SessionState.Part {
+    private int polledLastId;
+    private boolean polledExpired;
+
     @Override
     public boolean poll() {
-      return true;
+      boolean changed =
+          renegotiated
+              || polledLastId != prepared.lastId()
+              || polledExpired != session.security().passwordExpired();
+      renegotiated = false;
+      polledLastId = prepared.lastId();
+      polledExpired = session.security().passwordExpired();
+      return changed;
     }
 
     @Override
@@ -192,6 +205,7 @@ public final class CommandPhase implements AutoCloseable {
       StateReader in = new StateReader(value);
       session.counters().countsFoundRows((in.integer() & Capabilities.FOUND_ROWS) != 0);
       multiStatements = in.flag();
+      renegotiated = true;
       prepared.lastId(in.integer());
       handshake.restore(in);
       if (in.hasMore()) { // release 0.2 has no compression
@@ -296,6 +310,7 @@ public final class CommandPhase implements AutoCloseable {
     if (command == PROCESS_KILL || command == RESET_CONNECTION || command == CHANGE_USER) {
       session.placement().requirePrimary();
     }
+    renegotiated |= command != QUERY;
     switch (command) {
       case QUERY -> query(in);
 
@@ -329,6 +344,7 @@ public final class CommandPhase implements AutoCloseable {
       case REFRESH -> refresh(in.readByte());
       case PROCESS_KILL -> {
         long id = in.readInt() & 0xffffffffL;
+        session.placement().beforeSideEffect();
         session
             .audit()
             .command(

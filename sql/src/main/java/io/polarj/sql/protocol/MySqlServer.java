@@ -54,6 +54,7 @@ public final class MySqlServer implements AutoCloseable {
   private final Map<ServedConnection, End> connections = new ConcurrentHashMap<>();
   private final ConnectionThreads threads = new ConnectionThreads();
   private volatile boolean closing;
+  private volatile boolean shedsWork;
 
   public MySqlServer(ServerContext context) {
     this.context = context;
@@ -135,6 +136,25 @@ public final class MySqlServer implements AutoCloseable {
     });
   }
 
+  /**
+   * Ends the other links of a proxied session, but not its client's connection: a delayed link can
+   * arrive after its replacement. Returns whether there was one.
+   */
+  public boolean closeOtherLinks(ServedConnection link) {
+    List<ServedConnection> others =
+        connections.keySet().stream()
+            .filter(other ->
+                other != link && link.sessionKey() != 0 && other.sessionKey() == link.sessionKey())
+            .toList();
+    others.forEach(ServedConnection::close);
+    return !others.isEmpty();
+  }
+
+  /** Whether {@link #finishOpenWork} has ended some work, which must not resume on this node. */
+  public boolean shedsWork() {
+    return shedsWork;
+  }
+
   public ServerContext context() {
     return context;
   }
@@ -173,6 +193,7 @@ public final class MySqlServer implements AutoCloseable {
     }
     if (!open.isEmpty()) {
       LOG.warn("closing {} connections whose work has outlasted drain.timeout", open.size());
+      shedsWork = true;
       open.keySet().forEach(ServedConnection::close);
     }
   }

@@ -19,4 +19,9 @@ public interface ServedConnection {
   default boolean shipsRedo() {
     return false;
   }
+
+  /** The key of a proxied session on its primary, or else 0. */
+  default long sessionKey() {
+    return 0;
+  }
 }

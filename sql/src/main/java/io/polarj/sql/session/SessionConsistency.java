@@ -80,7 +80,7 @@ public final class SessionConsistency {
   }
 
   /** Records a commit or DDL statement of this session. */
-  void committed() {
+  public void committed() {
     position = engine.visiblePosition();
   }
 

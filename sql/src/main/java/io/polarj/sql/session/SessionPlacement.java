@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.platform.clock.Clock;
 import io.polarj.sql.context.PrimaryRouting;
@@ -10,6 +11,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.variable.VariableReference;
 import io.polarj.sql.metadata.variable.VariableScope;
+import io.polarj.sql.session.CommandEffects.CommitPoint;
 import java.time.Duration;
 import java.util.Set;
 
@@ -51,6 +53,7 @@ public final class SessionPlacement implements PrimaryRouting {
   private boolean startedInTransaction;
   private boolean declinesReports;
   private boolean restricted;
+  private CommandEffects effects = CommandEffects.UNOBSERVED;
   private LogPosition observed = LogPosition.NONE;
 
   SessionPlacement(Session session) {
@@ -91,6 +94,37 @@ public final class SessionPlacement implements PrimaryRouting {
     if (restricted) {
       requirePrimary();
     }
+  }
+
+  public CommandEffects effects() {
+    return effects;
+  }
+
+  public void effects(CommandEffects ofCommand) {
+    effects = ofCommand;
+  }
+
+  /**
+   * Precedes an effect outside the session and its transaction, which only the primary may have.
+   */
+  public void beforeSideEffect() {
+    requirePrimary();
+    effects.beforeSideEffect();
+  }
+
+  /** {@code point} refers to the innermost statement. */
+  void beforeCommit(Transaction transaction, CommitPoint point) {
+    effects.beforeCommit(transaction, session.inStoredProgram() ? CommitPoint.MIDDLE : point);
+  }
+
+  /**
+   * Whether a rollback would end all that ties the session to this node, and change no other state.
+   */
+  public boolean holdsOnlyTransaction() {
+    return session.transactions().open()
+        && session.transactions().xaState() == XaState.NONE
+        && !session.locks().any()
+        && session.temporaryTables().undo().savepoint() == 0;
   }
 
   void statementStarted() {
@@ -175,6 +209,7 @@ public final class SessionPlacement implements PrimaryRouting {
 
   /** Returns the error to report for a failed statement, or redirects the statement. */
   public SqlException translate(SqlException error) {
+    effects.failed(error);
     if (!repeatable()) {
       return error;
     }

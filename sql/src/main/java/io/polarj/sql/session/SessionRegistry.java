@@ -235,6 +235,14 @@ public final class SessionRegistry {
     kill(sessions.get(key(session)), true);
   }
 
+  /** Ends this instance of a session, but no other with its ID. */
+  public void disconnectIfRegistered(Session session) {
+    Entry entry = sessions.get(key(session));
+    if (entry != null && entry.session() == session) {
+      kill(entry, true);
+    }
+  }
+
   /** Interrupts the statement that the proxy has offloaded to this node, if it still runs. */
   public void cancelOffloaded(long id) {
     kill(sessions.get(-id), false);

@@ -17,6 +17,7 @@ import io.polarj.sql.metadata.variable.Isolation;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.session.CommandEffects.CommitPoint;
 import io.polarj.sql.session.TransactionActivity.Commit;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class SessionTransaction {
   private ReadLocking.Caller caller = ReadLocking.Caller.SNAPSHOT;
   private boolean explicit;
   private boolean withSnapshot;
+  private boolean lost;
   private int substatements;
   private boolean statementOpenedTables;
 
@@ -103,6 +105,12 @@ public final class SessionTransaction {
 
   /** Like {@link #require}, for a statement that is about to open tables. */
   public Transaction beginStatement() {
+    requireNotLost();
+    return beginPlanning();
+  }
+
+  /** Like {@link #beginStatement}, for a statement that may only be prepared. */
+  public Transaction beginPlanning() {
     if (current != null && !(inSubstatement() && statementOpenedTables)) {
       countLocks();
       current.beginStatement();
@@ -226,6 +234,29 @@ public final class SessionTransaction {
     }
   }
 
+  /**
+   * Opens an empty transaction in place of one that was lost with its node. Like a deadlock's
+   * victim, it fails only in a statement that needs it. Drivers hide the errors of pings,
+   * preparations and their own queries, and the application would then commit the rest of its
+   * transaction.
+   */
+  public void replaceLost() {
+    start(false, false);
+    lost = true;
+  }
+
+  private void requireNotLost() {
+    if (lost) {
+      if (current.active()) {
+        current.rollback();
+      }
+      throw new SqlException(
+          SqlError.DEADLOCK,
+          "The transaction was rolled back by a failover or a lost link to its node; try restarting"
+              + " transaction");
+    }
+  }
+
   /** The transaction, if it began WITH CONSISTENT SNAPSHOT and keeps that snapshot; else null. */
   Transaction consistentSnapshot() {
     return withSnapshot ? current : null;
@@ -236,7 +267,9 @@ public final class SessionTransaction {
     VariableValues kept = characteristics;
     Isolation chosenIsolation = activity.isolation();
     Boolean chosenReadOnly = activity.readOnly();
-    if (commit) {
+    if (commit && chain && chosenIsolation != null) {
+      commit(CommitPoint.MIDDLE); // A repetition would not know the level to keep.
+    } else if (commit) {
       commit();
     } else {
       rollback();
@@ -359,17 +392,34 @@ public final class SessionTransaction {
 
   /** Commits the open transaction, if any. Also serves as the implicit commit before DDL. */
   public void commit() {
+    commit(statementOpenedTables ? CommitPoint.MIDDLE : CommitPoint.START);
+  }
+
+  private void commit(CommitPoint point) {
     requireNoSubstatement();
+    requireNotLost();
     xaState.require(XaState.NONE);
     admitCommit();
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
+      announceCommit(transaction, point);
       transaction.commit();
       long lsn = transaction.commitLsn();
       if (lsn != 0) {
         consistency.committed();
       }
       activity.committed(lsn == 0 ? Commit.READ_ONLY : new Commit(lsn - 1, lsn));
+    }
+  }
+
+  private void announceCommit(Transaction transaction, CommitPoint point) {
+    try {
+      if (transaction.id() != 0) {
+        placement.beforeCommit(transaction, point);
+      }
+    } catch (RuntimeException | Error e) {
+      transaction.rollback();
+      throw e;
     }
   }
 
@@ -415,7 +465,7 @@ public final class SessionTransaction {
       if (failed) {
         rollback();
       } else {
-        commit();
+        commit(CommitPoint.END);
       }
     } else if (failed && start != null) {
       transaction.rollbackTo(start);
@@ -463,6 +513,7 @@ public final class SessionTransaction {
   }
 
   private int indexOf(String name) {
+    requireNotLost();
     int at = find(name);
     if (at < 0) {
       throw SqlError.SP_DOES_NOT_EXIST.with("SAVEPOINT", name);
@@ -496,6 +547,7 @@ public final class SessionTransaction {
     current = null;
     statementStart = null;
     explicit = false;
+    lost = false;
     used = false;
     withSnapshot = false;
     characteristics = null;

@@ -62,6 +62,7 @@ public final class BinlogStatements {
 
   /** As in MySQL, these statements do nothing while the log is off. */
   private void change(Runnable action, ResultSink sink) {
+    session.placement().beforeSideEffect();
     session.transactions().commit();
     if (binlog.enabled()) {
       if (engine.engine().readOnly()) {

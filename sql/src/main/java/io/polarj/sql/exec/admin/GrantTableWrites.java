@@ -64,7 +64,7 @@ final class GrantTableWrites {
     Stream.of(Privilege.values())
         .filter(privilege -> !privilege.dynamic() || privilege == Privilege.SYSTEM_USER)
         .forEach(session.privileges()::requireGlobal);
-    session.placement().requirePrimary();
+    session.placement().beforeSideEffect();
     if (session.transactions().inSubstatement()) {
       throw SqlError.COMMIT_NOT_ALLOWED_IN_SF_OR_TRG.with();
     }

@@ -95,7 +95,7 @@ public final class ProgramRuntime implements StoredPrograms {
     if (substatementKind != null) {
       throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with(procedure);
     }
-    session.placement().requirePrimary();
+    session.placement().beforeSideEffect();
     if (procedure != RecycleProcedures.Procedure.SHOW_TABLES) {
       session.audit().reclassify(AuditClass.DDL);
     }

@@ -42,6 +42,7 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
     if (writer.isAmbiguous()) {
       session.warnings().warn(SqlError.AMBIGUOUS_FIELD_TERM);
     }
+    session.placement().effects().beforeSideEffect();
     Path path =
         new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());
     long rows;

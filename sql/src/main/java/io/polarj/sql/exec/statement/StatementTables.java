@@ -32,7 +32,7 @@ public final class StatementTables {
     return defs.isEmpty()
         || open(
                 session,
-                session.transactions().beginStatement(),
+                session.transactions().beginPlanning(),
                 defs,
                 def -> !session.writes().readOnlyEndpoint() && writes(bound, def))
             != null;

@@ -18,6 +18,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Purpose;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.protocol.link.LinkFrame.Ticket;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.session.StateKey;
@@ -50,12 +51,14 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int START_COMPRESSION = 8;
   private static final int POSITION = 9;
   private static final int COMMAND_WITH_POSITION = 10;
+  private static final int LAST_DATA = 11;
 
   /** The flags of a command. */
   private static final int ASIDE = 1;
 
   private static final int DECLINE_REPORT = 2;
   private static final int RESTRICTED = 4;
+  private static final int TICKET = 8;
 
   private static final Discard[] DISCARDS = Discard.values();
   private static final Outcome[] OUTCOMES = Outcome.values();
@@ -89,7 +92,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(open.connectionId());
         writeBytes(out, open.client().getAddress());
         writeChanges(out.writeBoolean(open.tls()), open.state());
-        out.writeBoolean(open.compression());
+        out.writeBoolean(open.compression()).writeLong(open.sessionKey());
       }
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
@@ -103,7 +106,11 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeByte(
             (command.aside() ? ASIDE : 0)
                 | (command.declineReport() ? DECLINE_REPORT : 0)
-                | (command.restricted() ? RESTRICTED : 0));
+                | (command.restricted() ? RESTRICTED : 0)
+                | (command.ticket().present() ? TICKET : 0));
+        if (command.ticket().present()) {
+          writeTicket(out, command.ticket());
+        }
         writeChanges(out, command.changes());
       }
       case Position position -> writePosition(out.writeByte(POSITION), position);
@@ -112,7 +119,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeText(out, activity.sql());
         out.writeLong(activity.elapsedMillis());
       }
-      case Data _ -> out.writeByte(DATA);
+      case Data data -> out.writeByte(data.last() ? LAST_DATA : DATA);
       case LinkFrame.StartCompression(Compression chosen) ->
           out.writeByte(START_COMPRESSION)
               .writeByte(chosen.algorithm().ordinal())
@@ -127,9 +134,15 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
         out.writeByte(report.restSequence()).writeBoolean(status.strict());
         out.writeBoolean(status.declinesReports()).writeBoolean(status.restrictsReads());
+        writePosition(out.writeBoolean(status.restartable()), status.receiptPosition());
       }
       case Signal signal -> out.writeByte(SIGNAL).writeByte(signal.ordinal());
     }
+  }
+
+  private static void writeTicket(ByteBuf out, Ticket ticket) {
+    writePosition(out.writeLong(ticket.number()), ticket.lostAfter());
+    out.writeBoolean(ticket.transactionLost());
   }
 
   private static void writePosition(ByteBuf out, Position position) {
@@ -169,7 +182,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > COMMAND_WITH_POSITION) {
+    if (length < 1 || type < OPEN || type > LAST_DATA) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -191,6 +204,10 @@ public final class LinkCodec extends ByteToMessageDecoder {
         int sequence = in.readUnsignedByte();
         Discard discard = DISCARDS[in.readByte()];
         int flags = in.readByte();
+        Ticket ticket =
+            (flags & TICKET) == 0
+                ? Ticket.NONE
+                : new Ticket(in.readLong(), readPosition(in), in.readBoolean());
         List<StateChange> changes = readChanges(in);
         yield new Command(
             in.retainedSlice(),
@@ -200,10 +217,11 @@ public final class LinkCodec extends ByteToMessageDecoder {
             (flags & DECLINE_REPORT) != 0,
             (flags & RESTRICTED) != 0,
             changes,
-            latestCommit);
+            latestCommit,
+            ticket);
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
-      case DATA -> new Data(in.retainedSlice());
+      case DATA, LAST_DATA -> new Data(in.retainedSlice(), type == LAST_DATA);
       case START_COMPRESSION ->
           new LinkFrame.StartCompression(
               new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));
@@ -231,6 +249,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
     boolean strict = in.isReadable() && in.readBoolean(); // Release 0.4 ends before it.
     boolean declinesReports = in.isReadable() && in.readBoolean();
     boolean restrictsReads = in.isReadable() && in.readBoolean();
+    boolean restartable = in.isReadable() && in.readBoolean();
+    Position receiptPosition = in.isReadable() ? readPosition(in) : Position.NONE;
     Status status =
         new Status(
             holdsNode,
@@ -241,7 +261,9 @@ public final class LinkCodec extends ByteToMessageDecoder {
             maxPacketBytes,
             strict,
             declinesReports,
-            restrictsReads);
+            restrictsReads,
+            restartable,
+            receiptPosition);
     return new Report(outcome, status, changes, endedTransaction, rest, restSequence);
   }
 
@@ -258,7 +280,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
         InetAddress.getByAddress(readBytes(in)),
         in.readBoolean(),
         readChanges(in),
-        in.isReadable() && in.readBoolean());
+        in.isReadable() && in.readBoolean(),
+        in.isReadable() ? in.readLong() : 0);
   }
 
   private static List<StateChange> readChanges(ByteBuf in) {

@@ -52,6 +52,9 @@ public sealed interface LinkFrame {
    *     release 0.4 would take for {@code aside}
    * @param restrictsReads whether the node understands {@link Command#restricted}, which release
    *     0.5 ignores
+   * @param restartable whether the session can continue on another node without its open
+   *     transaction
+   * @param receiptPosition precedes all later commits; NONE unless the node accepts {@link Ticket}s
    */
   record Status(
       boolean holdsNode,
@@ -62,12 +65,34 @@ public sealed interface LinkFrame {
       int maxPacketBytes,
       boolean strict,
       boolean declinesReports,
-      boolean restrictsReads) {}
+      boolean restrictsReads,
+      boolean restartable,
+      Position receiptPosition) {}
+
+  /**
+   * Identifies a command within its session, so that it takes effect at most once (P1).
+   *
+   * @param number rises with each command of the client
+   * @param lostAfter NONE, or a position before an attempt whose reply was lost
+   * @param transactionLost whether the client still believes in a transaction that no node has
+   */
+  record Ticket(long number, Position lostAfter, boolean transactionLost) {
+    public static final Ticket NONE = new Ticket(0, Position.NONE, false);
+
+    public boolean present() {
+      return number != 0;
+    }
+
+    public boolean retry() {
+      return !lostAfter.equals(Position.NONE);
+    }
+  }
 
   /**
    * The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients.
    * {@code compression}: whether it knows {@link StartCompression}, which that of release 0.2 does
-   * not.
+   * not. {@code sessionKey}: identifies the session among those of all proxies; 0 from a proxy of
+   * release 0.5.
    */
   record Open(
       Purpose purpose,
@@ -75,7 +100,8 @@ public sealed interface LinkFrame {
       InetAddress client,
       boolean tls,
       List<StateChange> state,
-      boolean compression)
+      boolean compression,
+      long sessionKey)
       implements LinkFrame {}
 
   /**
@@ -103,7 +129,8 @@ public sealed interface LinkFrame {
       boolean declineReport,
       boolean restricted,
       List<StateChange> changes,
-      Position latestCommit)
+      Position latestCommit,
+      Ticket ticket)
       implements LinkFrame {}
 
   /** Covers every commit acknowledged before its request; NONE unless the primary has its lease. */
@@ -122,8 +149,11 @@ public sealed interface LinkFrame {
   /** Tells the primary's process list of a slow read on a replica. Null text marks its end. */
   record Activity(String node, String sql, long elapsedMillis) implements LinkFrame {}
 
-  /** Bytes for the client. */
-  record Data(ByteBuf bytes) implements LinkFrame {}
+  /**
+   * Bytes for the client. The {@code last} ones wait for the {@link Report}, so that a client never
+   * has a reply whose state changes the proxy lacks.
+   */
+  record Data(ByteBuf bytes, boolean last) implements LinkFrame {}
 
   /**
    * The end of a command.
@@ -154,6 +184,13 @@ public sealed interface LinkFrame {
     /** From the proxy: this link is no longer needed. From the node: the session has ended. */
     CLOSE,
     /** The proxy asks the primary for a {@link Position}. */
-    WANT_POSITION
+    WANT_POSITION,
+    /**
+     * From the node: the command is about to have an effect without a receipt. From the proxy: it
+     * will not repeat the command.
+     */
+    SIDE_EFFECT,
+    /** The node can neither answer a retried command nor run it again. */
+    OUTCOME_UNKNOWN
   }
 }

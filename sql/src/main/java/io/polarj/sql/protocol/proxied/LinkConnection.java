@@ -1,6 +1,7 @@
 package io.polarj.sql.protocol.proxied;
 
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.sql.context.Warnings;
@@ -9,6 +10,7 @@ import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.ClientSession;
 import io.polarj.sql.protocol.CommandPhase;
 import io.polarj.sql.protocol.Handshake;
+import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.OpenWork;
 import io.polarj.sql.protocol.ServedConnection;
 import io.polarj.sql.protocol.ServerContext;
@@ -20,12 +22,14 @@ import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.session.CommandEffects;
 import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionPlacement;
 import io.polarj.sql.session.SessionPlacement.Mode;
 import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.transfer.SessionState;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,8 +55,12 @@ final class LinkConnection implements ServedConnection {
   private final SessionState state;
   private final LinkPackets packets;
   private CommandPhase commands;
+  private boolean reportsInTransaction;
   private volatile boolean draining;
   private volatile boolean executing;
+
+  /** Whether the engine may have a receipt of this session. */
+  private boolean hasReceipt = true;
 
   /** Stands in for the replica's read-only transaction while a command runs aside. */
   private Transaction aside;
@@ -73,12 +81,12 @@ final class LinkConnection implements ServedConnection {
   }
 
   /** Opens the session. Like {@link #step}, it returns false if the session has ended. */
-  boolean begin() {
+  boolean begin(MySqlServer owner) {
     SessionRegistry sessions = server.services().sessions();
     if (sessions.tryAdd(session, this::disconnect, this::interrupted)) {
       return client.step(this::admit);
     }
-    if (open.purpose() != Purpose.LOGIN) {
+    if (open.purpose() != Purpose.LOGIN && !owner.closeOtherLinks(this)) {
       sessions.disconnect(session); // The proxy has abandoned that link, and will try again.
     }
     return false;
@@ -137,7 +145,9 @@ final class LinkConnection implements ServedConnection {
       }
       case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
           session.statement().runsElsewhere(node, sql, elapsedMillis);
+      case Signal.WANT_POSITION -> packets.send(receiptPosition());
       case Signal.CLOSE -> {
+        releaseReceipt();
         client.endsInOrder();
         return false;
       }
@@ -186,9 +196,11 @@ final class LinkConnection implements ServedConnection {
   private void execute(LinkFrame.Command command) throws PacketChannel.Closed {
     Outcome outcome = Outcome.DONE;
     byte[] rest = null;
+    CommandAttempt attempt = null;
     executing = true;
     try {
       prepareFor(command);
+      attempt = beginAttempt(command.ticket());
       session.consistency().latestCommit(command.latestCommit().inLog());
       commands.answer(packets.unwrap(command).retained());
     } catch (Redirect redirect) {
@@ -196,10 +208,14 @@ final class LinkConnection implements ServedConnection {
       rest = outcome == Outcome.DONE ? null : commands.unfinished();
     } finally {
       executing = false;
+      placement.effects(CommandEffects.UNOBSERVED);
       session.consistency().latestCommit(LogPosition.NONE);
       command.payload().release();
     }
     placement.restrict(false);
+    if (attempt != null) {
+      endAttempt(attempt);
+    }
     if (client.closed()
         && (placement.offloaded() || command.restricted())
         && packets.writer().rewind(mark)) {
@@ -221,6 +237,9 @@ final class LinkConnection implements ServedConnection {
       state.checkpoint(placement.offloaded() || ranAside);
     } else if (placement.offloaded()) {
       state.checkpoint(false); // The next command may run aside.
+    } else if (receipts().isPresent()) {
+      reportsInTransaction = true;
+      state.checkpointCommitted();
     }
     int restSequence = mark.sequence() - 1;
     packets.send(
@@ -231,6 +250,65 @@ final class LinkConnection implements ServedConnection {
             endedTransaction,
             rest,
             restSequence));
+  }
+
+  /** Returns null for a command without a ticket. */
+  private CommandAttempt beginAttempt(LinkFrame.Ticket ticket) throws PacketChannel.Closed {
+    if (!ticket.present()) {
+      return null;
+    }
+    CommandAttempt attempt = new CommandAttempt(session, state, packets, open.sessionKey(), ticket);
+    try {
+      if (ticket.retry()) {
+        server.engine().server().requireCurrent();
+      } else {
+        releaseReceipt();
+      }
+      if (!attempt.begin()) {
+        throw outcomeUnknown();
+      }
+    } catch (EngineException e) {
+      throw new PacketChannel.Closed("cannot resolve a command: " + e.getMessage(), e);
+    }
+    placement.effects(attempt);
+    return attempt;
+  }
+
+  private void endAttempt(CommandAttempt attempt) throws PacketChannel.Closed {
+    hasReceipt |= attempt.committed();
+    if ((attempt.needsRetry() || client.closed()) && packets.writer().rewind(mark)) {
+      client.close(); // Without a reply, the proxy retries.
+      throw new PacketChannel.Closed("the node cannot finish the command", null);
+    }
+    if (attempt.contradictsReceipt()) {
+      throw outcomeUnknown();
+    }
+  }
+
+  private PacketChannel.Closed outcomeUnknown() {
+    io.write(Signal.OUTCOME_UNKNOWN);
+    io.flush();
+    return new PacketChannel.Closed("the outcome of a command is unknown", null);
+  }
+
+  private Optional<Receipts> receipts() {
+    return open.sessionKey() == 0 || placement.offloaded()
+        ? Optional.empty()
+        : server.services().engine().receipts();
+  }
+
+  private LinkFrame.Position receiptPosition() {
+    return receipts()
+        .map(it -> LinkFrame.Position.of(it.position()))
+        .orElse(LinkFrame.Position.NONE);
+  }
+
+  /** The proxy has moved on, so it has the previous command's reply. */
+  private void releaseReceipt() {
+    if (hasReceipt) {
+      receipts().ifPresent(it -> it.release(open.sessionKey()));
+      hasReceipt = false;
+    }
   }
 
   /** A replica that has lost its lease since the read must still deliver the result. */
@@ -322,7 +400,9 @@ final class LinkConnection implements ServedConnection {
         Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
         session.consistency().mayBeStrict(),
         true,
-        true);
+        true,
+        (placement.offloaded() || reportsInTransaction) && placement.holdsOnlyTransaction(),
+        receiptPosition());
   }
 
   /** Hands the session to the proxy. Closing first could discard the report in transit. */
@@ -339,6 +419,11 @@ final class LinkConnection implements ServedConnection {
       frame = io.read(LEAVE_TIMEOUT_SECONDS, () -> false);
       LinkServer.release(frame);
     } while (frame != Signal.CLOSE);
+  }
+
+  @Override
+  public long sessionKey() {
+    return placement.offloaded() ? 0 : open.sessionKey();
   }
 
   @Override

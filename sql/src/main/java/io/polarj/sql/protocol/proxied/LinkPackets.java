@@ -25,14 +25,17 @@ final class LinkPackets implements PacketChannel {
   private final LinkEnd io;
   private final boolean tls;
   private final boolean compression;
+  private final boolean marksLastData;
   private final SessionStatistics statistics;
   private final PacketWriter writer;
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private ClientTls established = ClientTls.NONE;
+  private boolean reporting;
 
   LinkPackets(LinkEnd io, LinkFrame.Open open, Session session) {
     this.io = io;
     this.tls = open.tls();
+    this.marksLastData = open.sessionKey() != 0;
     this.compression = open.compression();
     this.statistics = session.statistics();
     writer =
@@ -50,7 +53,8 @@ final class LinkPackets implements PacketChannel {
     try {
       while (bytes.isReadable()) {
         int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
-        io.write(new LinkFrame.Data(bytes.readSlice(length)));
+        ByteBuf part = bytes.readSlice(length);
+        io.write(new LinkFrame.Data(part, reporting && !bytes.isReadable()));
       }
     } finally {
       bytes.release();
@@ -59,9 +63,27 @@ final class LinkPackets implements PacketChannel {
 
   /** Sends the gathered packets and then the frame, in one system call. */
   void send(LinkFrame frame) {
+    reporting = marksLastData && frame instanceof LinkFrame.Report;
     writer.handOver();
+    reporting = false;
     io.write(frame);
     io.flush();
+  }
+
+  /** Sends a signal ahead of the gathered packets, and waits until the proxy returns it. */
+  void confirm(Signal signal) throws Closed {
+    io.write(signal);
+    io.flush();
+    LinkFrame answer = io.read(writeTimeoutSeconds.getAsLong(), () -> false);
+    if (answer != signal) {
+      LinkServer.release(answer);
+      throw new Closed("the client disconnected", null);
+    }
+  }
+
+  /** Ends the link, but not the client's connection. */
+  void abort() {
+    io.close();
   }
 
   PacketFramer.Packet unwrap(LinkFrame.Command command) {

@@ -82,12 +82,12 @@ public final class ServedLink {
   /** A refused link is just closed, and the proxy tries again or elsewhere. */
   private boolean open(LinkFrame.Open open) {
     MySqlServer server = (open.purpose() == LinkFrame.Purpose.OFFLOAD ? replica : primary).get();
-    if (server == null) {
+    if (server == null || (open.purpose() == LinkFrame.Purpose.HOME && server.shedsWork())) {
       return false;
     }
     connection = new LinkConnection(io, server.context(), open);
     unregister = server.register(connection).orElse(null);
-    return unregister != null && connection.begin();
+    return unregister != null && connection.begin(server);
   }
 
   private void cancel(long connectionId) {

@@ -81,6 +81,7 @@ public final class ResultWriter implements ResultSink {
     affected = affectedRows;
     lastInsertId = insertId;
     info = text;
+    session.placement().effects().succeeded(affectedRows, insertId, text);
     ended = true;
   }
 

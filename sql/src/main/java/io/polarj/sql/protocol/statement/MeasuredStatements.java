@@ -45,8 +45,10 @@ public final class MeasuredStatements {
     String schema = session.currentSchema();
     begin(sql);
     try {
-      charge(sql);
-      executor.execute(sql, sink);
+      if (!session.placement().effects().replay(sink)) {
+        charge(sql);
+        executor.execute(sql, sink);
+      }
     } catch (SqlException e) {
       end(sql, digest(schema).failedWith(e.error()), true, 0);
       throw e;
@@ -61,8 +63,10 @@ public final class MeasuredStatements {
     String sql = handle.statement().sql();
     begin(sql);
     try {
-      charge(sql);
-      executor.execute(handle.statement(), parameters, sink);
+      if (!session.placement().effects().replay(sink)) {
+        charge(sql);
+        executor.execute(handle.statement(), parameters, sink);
+      }
     } catch (SqlException e) {
       end(sql, handle.digest(), true, 0);
       throw e;

@@ -240,6 +240,11 @@ public final class SessionParts {
     }
 
     @Override
+    public boolean uncommitted() {
+      return tables.undo().savepoint() != 0;
+    }
+
+    @Override
     public boolean bulky(String name) {
       return tables.sizeBytes() > REPORTED_TEMPORARY_BYTES;
     }

@@ -38,6 +38,11 @@ public final class SessionState {
     default boolean bulky(String name) {
       return false;
     }
+
+    /** Whether a rollback of the open transaction would change the kind's entries. */
+    default boolean uncommitted() {
+      return false;
+    }
   }
 
   private static final int MIN_PRUNED_KEYS = 1024;
@@ -116,6 +121,24 @@ public final class SessionState {
     takeDirty().forEach(key -> queue(key, complete));
   }
 
+  /** Like {@link #checkpoint}, but leaves uncommitted entries to a later one. */
+  public void checkpointCommitted() {
+    for (StateKey key : takeDirty()) {
+      if (parts.get(key.kind()).uncommitted()) {
+        dirty.add(key);
+      } else {
+        queue(key, false);
+      }
+    }
+  }
+
+  /** Repeats changes that the session made on another node, but that the proxy has not received. */
+  public void redo(List<StateChange> changes) {
+    restore(Kind.DIAGNOSTICS.key()); // Preparing the statement again has cleared the warnings.
+    apply(changes);
+    changes.forEach(change -> pending.put(change.key(), change.value()));
+  }
+
   /** Queues the withheld entries alone: the others may be older than the proxy's. */
   public void stopWithholding() {
     List.copyOf(withheld).forEach(key -> queue(key, true));
@@ -162,12 +185,19 @@ public final class SessionState {
 
   /** The changes up to the last checkpoint that were not taken yet. */
   public List<StateChange> takeChanges() {
+    List<StateChange> changes = peekChanges();
+    if (!changes.isEmpty()) {
+      pending.clear();
+    }
+    return changes;
+  }
+
+  public List<StateChange> peekChanges() {
     if (pending.isEmpty()) {
       return List.of();
     }
     List<StateChange> changes = new ArrayList<>();
     pending.forEach((key, value) -> changes.add(new StateChange(key, value)));
-    pending.clear();
     return changes;
   }
 

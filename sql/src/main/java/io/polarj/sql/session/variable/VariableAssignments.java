@@ -105,7 +105,7 @@ public final class VariableAssignments implements AutoCloseable {
     if (variable.scope() == VariableScope.SESSION) {
       throw SqlError.LOCAL_VARIABLE.with(variable);
     }
-    session.placement().requirePrimary();
+    session.placement().beforeSideEffect();
     T value = values.forGlobal(variable, given);
     if (variable == BinlogVariables.FORMAT && !value.equals("ROW")) {
       throw SqlError.NOT_SUPPORTED_YET.with("a global binlog_format other than ROW");

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** The frames that a proxy or node exchanges with one of release 0.4. */
+/** The frames that a proxy or node exchanges with one of an earlier release. */
 @NullMarked
 final class LinkCodecTest {
   @Test
@@ -23,6 +23,21 @@ final class LinkCodecTest {
         (Report) decode("0000001806" + "0000000100" + "0000003c00001000" + "0000000000ffffffff00");
     assertThat(report.status().maxPacketBytes()).isEqualTo(4096);
     assertThat(report.status().declinesReports()).isFalse();
+  }
+
+  @Test
+  void peersOfRelease05KnowNoTickets() {
+    Report report =
+        (Report)
+            decode(
+                "0000001a06" + "0001000100" + "0000003c00001000" + "0000000000ffffffff00" + "0101");
+    assertThat(report.status().restartable()).isFalse();
+    assertThat(report.status().receiptPosition()).isEqualTo(LinkFrame.Position.NONE);
+    LinkFrame.Open open =
+        (LinkFrame.Open)
+            decode(
+                "0000001901" + "0100" + "0000000000000007" + "000000047f000001" + "000000000001");
+    assertThat(open.sessionKey()).isZero();
   }
 
   @Test
@@ -47,7 +62,8 @@ final class LinkCodecTest {
             declineReport,
             false,
             List.of(),
-            LinkFrame.Position.NONE));
+            LinkFrame.Position.NONE,
+            LinkFrame.Ticket.NONE));
     channel.flush();
     ByteBuf frame = channel.readOutbound();
     String hex = ByteBufUtil.hexDump(frame);

@@ -53,11 +53,13 @@ final class SimProxy {
   private final MemoryPool memory = new MemoryPool(64 << 20);
   private final List<ProxySession> sessions = new ArrayList<>();
   private long connectionId;
+  private long sessionKey;
 
   SimProxy(Tcp tcp, SimProcess process, ClusterIdentity cluster, Settings settings) {
     this.tcp = tcp;
     this.process = process;
     loop = process.loop();
+    sessionKey = process.pid() << 32;
     connectionId = (1L << 30) + (process.pid() << 16);
     backends =
         new Backends(
@@ -109,7 +111,8 @@ final class SimProxy {
               this,
               backends,
               loop.clock(),
-              new ProxySession.Client(address, false, () -> ++connectionId, ownMemory));
+              new ProxySession.Client(
+                  address, false, () -> ++connectionId, ownMemory, ++sessionKey));
       sessions.add(session);
       loop.execute(session::tick);
     }

@@ -1,0 +1,209 @@
+package io.polarj.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.util.ReferenceCountUtil;
+import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
+import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.SystemClock;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.Listeners;
+import io.polarj.polarctrl.topology.Appointment;
+import io.polarj.polarctrl.topology.Member;
+import io.polarj.polarctrl.topology.MemberState;
+import io.polarj.polarctrl.topology.Topology;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.proxy.LinkSockets;
+import io.polarj.proxy.LocalNodes;
+import io.polarj.proxy.ProxyServer;
+import io.polarj.proxy.routing.Locality;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.sql.exec.ServerInfo;
+import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.metadata.variable.GlobalVariables;
+import io.polarj.sql.protocol.MySqlServer;
+import io.polarj.sql.protocol.ServerContext;
+import io.polarj.sql.protocol.auth.Accounts;
+import io.polarj.sql.protocol.auth.AuthPlugin;
+import io.polarj.sql.protocol.proxied.LinkServer;
+import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.session.SessionServices;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
+
+/** A primary on local files behind a real proxy. Their link breaks at a chosen frame. */
+@NullMarked
+final class FaultyLinkNode implements AutoCloseable {
+  enum Fault {
+    BROKEN_LINK,
+    CRASH,
+    /** The first successor stops too, after a checkpoint that leaves the commit's redo behind. */
+    CRASH_AND_RESTART
+  }
+
+  private final Path directory;
+  private final int port = TestPorts.freeBase();
+  private final Address address = new Address("127.0.0.1", port + 1);
+  private final EventLoopGroup acceptor =
+      new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+  private final ProxyServer proxy =
+      new ProxyServer(
+          new LinkSockets(Optional.empty()),
+          new LocalNodes(),
+          null,
+          Duration.ofMinutes(2),
+          Set.of(),
+          Locality.ONE_HOST);
+  private final AtomicInteger framesBeforeFault = new AtomicInteger(-1);
+  private volatile Fault fault = Fault.BROKEN_LINK;
+  private volatile CompletableFuture<Void> recovery = CompletableFuture.completedFuture(null);
+  private volatile PrimaryEngine engine;
+  private volatile MySqlServer server;
+
+  FaultyLinkNode(Path directory, FormatLevel level) throws IOException {
+    this.directory = directory;
+    engine =
+        StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small(), level);
+    engine.ddl().createSchema("shop");
+    server = serve(engine);
+    LinkServer links = new LinkServer(() -> server, () -> server, () -> LogPosition.NONE);
+    Channel listener =
+        Listeners.UNIX.open("links", link -> links.serve(link, List.of(new Breaker())));
+    acceptor.register(listener).syncUninterruptibly();
+    listener.bind(new DomainSocketAddress("\0polarj/link/" + address)).syncUninterruptibly();
+    proxy.listen("127.0.0.1", port);
+    appoint();
+  }
+
+  private static MySqlServer serve(PrimaryEngine engine) {
+    SessionServices services =
+        new SessionServices(
+            engine,
+            new GlobalVariables(),
+            new SessionRegistry(),
+            SystemClock.INSTANCE,
+            0,
+            Optional.empty());
+    return new MySqlServer(
+        new ServerContext(
+            services,
+            new SqlEngine(engine, ServerInfo.NONE),
+            Accounts.of(Map.of("root", "")),
+            AuthPlugin.NATIVE,
+            null,
+            null));
+  }
+
+  private void appoint() {
+    Member member = new Member("a", Member.Phase.RUNNING, 1, 0, address, address);
+    Topology topology = new Topology("db", new Appointment(1, "a", 1, 0), List.of(member));
+    proxy.update(new TopologyView(0, 0, topology, 0, 0, false, Map.of("a", MemberState.PRIMARY)));
+  }
+
+  SqlSession open(String driver) throws SQLException {
+    return SqlSession.open(ProxiedCluster.url(driver, port, "&allowMultiQueries=true"));
+  }
+
+  PrimaryEngine engine() {
+    return engine;
+  }
+
+  /** Lets that many frames pass, in either direction, and loses the next. */
+  void failAfter(int frames, Fault kind) {
+    fault = kind;
+    framesBeforeFault.set(frames);
+  }
+
+  /** Returns whether the fault has happened. */
+  boolean disarm() {
+    boolean happened = framesBeforeFault.getAndSet(-1) < 0;
+    recovery.join();
+    return happened;
+  }
+
+  private void recover() {
+    server.close();
+    engine.abandon();
+    if (fault == Fault.CRASH_AND_RESTART) {
+      reopen().close();
+    }
+    engine = reopen();
+    server = serve(engine);
+  }
+
+  private PrimaryEngine reopen() {
+    try {
+      return StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private final class Breaker extends ChannelDuplexHandler {
+    private boolean broken;
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object frame) {
+      if (passes(context, frame)) {
+        context.fireChannelRead(frame);
+      }
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object frame, ChannelPromise promise) {
+      if (passes(context, frame)) {
+        var _ = context.write(frame, promise);
+      } else {
+        promise.trySuccess();
+      }
+    }
+
+    private boolean passes(ChannelHandlerContext context, Object frame) {
+      if (!broken && framesBeforeFault.getAndDecrement() == 0) {
+        broken = true;
+        context.flush();
+        if (fault != Fault.BROKEN_LINK) {
+          server.disconnect();
+          engine.halt(false);
+          recovery =
+              CompletableFuture.runAsync(FaultyLinkNode.this::recover, Thread.ofPlatform()::start);
+        }
+        var _ = context.close();
+      }
+      if (broken) {
+        ReferenceCountUtil.release(frame);
+      }
+      return !broken;
+    }
+  }
+
+  @Override
+  public void close() {
+    var _ = disarm();
+    proxy.close();
+    acceptor.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    server.close();
+    engine.close();
+  }
+}

@@ -1,0 +1,235 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.api.Receipts;
+import io.polarj.platform.FormatLevel;
+import io.polarj.server.FaultyLinkNode.Fault;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Loses each frame of an operation in turn, and counts the operation's effects (P1). */
+@NullMarked
+final class LostReplyTest {
+  private static final String INSERT = "INSERT INTO t (v) VALUES (1)";
+  private static final String COUNT = "SELECT COUNT(*) FROM t";
+
+  /** Returns how many rows it was told that it has committed. */
+  private interface Operation {
+    int run(SqlSession session) throws SQLException;
+  }
+
+  private final Path data;
+
+  LostReplyTest(@TempDir Path data) {
+    this.data = data;
+  }
+
+  private FaultyLinkNode start(FormatLevel level) throws Exception {
+    FaultyLinkNode node = new FaultyLinkNode(data, level);
+    try (SqlSession session = node.open("mariadb")) {
+      session.run(
+          "CREATE TABLE t (id INT PRIMARY KEY AUTO_INCREMENT, v TINYINT)",
+          "CREATE PROCEDURE twice() BEGIN INSERT INTO t (v) VALUES (2); " + INSERT + "; END");
+    }
+    return node;
+  }
+
+  @Test
+  void anInsertAndATransactionTakeEffectOnce() throws Exception {
+    loseEachFrame(
+        "mariadb",
+        Fault.CRASH_AND_RESTART,
+        List.of(LostReplyTest::preparedInsert, LostReplyTest::implicitCommit));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mariadb, BROKEN_LINK", "mariadb, CRASH", "mysql, BROKEN_LINK", "mysql, CRASH"})
+  @Tag("nightly")
+  void eachOperationTakesEffectOnce(String driver, Fault fault) throws Exception {
+    loseEachFrame(
+        driver,
+        fault,
+        List.of(
+            LostReplyTest::preparedInsert,
+            LostReplyTest::implicitCommit,
+            LostReplyTest::batch,
+            LostReplyTest::pooledTransaction));
+  }
+
+  private void loseEachFrame(String driver, Fault fault, List<Operation> operations)
+      throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST);
+        SqlSession session = node.open(driver)) {
+      int rows = 0;
+      for (Operation operation : operations) {
+        boolean failed = true;
+        for (int frame = 0; failed; frame++) {
+          session.run("SET @n = 0");
+          node.failAfter(frame, fault);
+          rows += operation.run(session);
+          failed = node.disarm();
+          assertThat(session.run(COUNT)).as("frame %d", frame).isEqualTo(Integer.toString(rows));
+        }
+      }
+    }
+  }
+
+  /** The value is out of range, so the reply has a warning. */
+  private static int preparedInsert(SqlSession session) throws SQLException {
+    try (PreparedStatement insert =
+        session
+            .connection()
+            .prepareStatement(
+                "INSERT IGNORE INTO t (v) VALUES (@n := @n + ?), (0)",
+                Statement.RETURN_GENERATED_KEYS)) {
+      insert.setInt(1, 500);
+      assertThat(insert.executeUpdate()).isEqualTo(2);
+      ResultSet keys = insert.getGeneratedKeys();
+      assertThat(keys.next()).isTrue();
+      assertThat(
+              session.run(
+                  "SELECT CONCAT_WS(' ', @n, ROW_COUNT(), @@warning_count > 0, LAST_INSERT_ID(), MAX(id) - 1) FROM t"))
+          .isEqualTo("500 2 1 %1$d %1$d", keys.getLong(1));
+    }
+    return 2;
+  }
+
+  private static int implicitCommit(SqlSession session) throws SQLException {
+    try (Statement statement = session.connection().createStatement()) {
+      for (String sql : List.of("SET autocommit = 0", INSERT, "SET autocommit = 1")) {
+        statement.execute(sql);
+      }
+      return 1;
+    } catch (SQLException e) {
+      requireLostTransaction(e);
+      session.run("SET autocommit = 1");
+      return 0;
+    }
+  }
+
+  private static int batch(SqlSession session) throws SQLException {
+    try (PreparedStatement insert =
+        session.connection().prepareStatement("INSERT INTO t (v) VALUES (?)")) {
+      for (int i = 0; i < 3; i++) {
+        insert.setInt(1, i);
+        insert.addBatch();
+      }
+      assertThat(insert.executeBatch()).containsExactly(1, 1, 1);
+    }
+    return 3;
+  }
+
+  /** The calls of a connection pool and a transaction template. */
+  private static int pooledTransaction(SqlSession session) throws SQLException {
+    Connection connection = session.connection();
+    connection.setAutoCommit(false);
+    session.run(INSERT, "SET @n = @n + 1");
+    try {
+      int rows = 1 + batch(session);
+      assertThat(connection.isValid(60)).isTrue();
+      connection.commit();
+      return rows;
+    } catch (SQLException e) {
+      requireLostTransaction(e);
+      connection.rollback();
+      return 0;
+    } finally {
+      connection.setAutoCommit(true);
+      assertThat(session.run("SELECT @n")).isEqualTo("1");
+    }
+  }
+
+  private static void requireLostTransaction(SQLException error) throws SQLException {
+    if (error.getErrorCode() != 1213) {
+      throw error;
+    }
+    assertThat(error.getSQLState()).isEqualTo("40001");
+    assertThat(error.getMessage()).contains("failover");
+  }
+
+  @Test
+  void aCommandWithoutACompleteReceiptIsNotRepeated() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
+      requireAtMostOnce(node, "CALL twice()");
+      requireAtMostOnce(node, "INSERT INTO t (v) VALUES (2); " + INSERT);
+      requireAtMostOnce(node, "CREATE TABLE copy%d LIKE t");
+    }
+  }
+
+  @Test
+  void nothingIsRepeatedBelowFormatLevel06() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.V0_5)) {
+      assertThat(node.engine().receipts()).isEmpty();
+      requireAtMostOnce(node, INSERT);
+      requireDisconnection(node, "BEGIN");
+    }
+  }
+
+  private static void requireAtMostOnce(FaultyLinkNode node, String sql) throws SQLException {
+    int unknown = 0;
+    boolean failed = true;
+    for (int frame = 0; failed; frame++) {
+      try (SqlSession session = node.open("mariadb");
+          Statement statement = session.connection().createStatement()) {
+        session.run("DELETE FROM t");
+        node.failAfter(frame, Fault.BROKEN_LINK);
+        try {
+          statement.execute(sql.formatted(frame));
+        } catch (SQLException e) {
+          assertThat(e.getSQLState()).as("%s", e).startsWith("08");
+          unknown++;
+        }
+        failed = node.disarm();
+      }
+      try (SqlSession session = node.open("mariadb")) {
+        assertThat(session.run("SELECT COUNT(*) - COUNT(DISTINCT v) FROM t"))
+            .as("%s, frame %d", sql, frame)
+            .isEqualTo("0");
+      }
+    }
+    assertThat(unknown).as(sql).isPositive();
+  }
+
+  @Test
+  void stateThatOnlyTheNodeHadEndsTheConnection() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
+      requireDisconnection(node, "SET autocommit = 0", "LOCK TABLES t WRITE", INSERT);
+      requireDisconnection(node, "XA START 'x'");
+      requireDisconnection(node, "BEGIN", "CREATE TEMPORARY TABLE t (v INT)", INSERT);
+    }
+  }
+
+  private static void requireDisconnection(FaultyLinkNode node, String... statements)
+      throws SQLException {
+    try (SqlSession session = node.open("mariadb")) {
+      session.run(statements);
+      node.failAfter(0, Fault.BROKEN_LINK);
+      session.fails(1160, COUNT);
+    }
+  }
+
+  /** As after the promotion of a standby that lacked the end of the log. */
+  @Test
+  void aCommandFromAnotherHistoryHasNoKnownOutcome() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
+      Receipts receipts = node.engine().receipts().orElseThrow();
+      LogPosition own = receipts.position();
+      assertThat(receipts.find(2, 1, own, () -> false)).isEqualTo(Receipts.Missing.NOT_COMMITTED);
+      assertThat(receipts.find(2, 1, new LogPosition(own.lsn(), own.timeline() + 1), () -> false))
+          .isEqualTo(Receipts.Missing.UNKNOWN);
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.polarj.sql.protocol.proxied;
+
+import io.polarj.engine.api.Receipts;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.error.EngineException;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.protocol.link.LinkFrame.Signal;
+import io.polarj.sql.protocol.link.LinkFrame.Ticket;
+import io.polarj.sql.protocol.packet.PacketChannel;
+import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Progress;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Result;
+import io.polarj.sql.session.CommandEffects;
+import io.polarj.sql.session.Redirect;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.transfer.SessionState;
+import io.polarj.sql.session.transfer.StateChange;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to run a command that has a {@link Ticket}. Each of its commits carries a receipt,
+ * and any other effect waits until the proxy has agreed not to repeat the command. A retry that
+ * finds no receipt therefore knows that the earlier attempts had no effect (P1).
+ *
+ * <p>Those attempts have ended: a replaced primary is fenced, and a living one admits a session's
+ * new link only after the old one. Used by the connection's thread only.
+ */
+@NullMarked
+final class CommandAttempt implements CommandEffects {
+  private final Session session;
+  private final SessionState state;
+  private final LinkPackets packets;
+  private final long sessionKey;
+  private final Ticket ticket;
+
+  /** Null on a standby, which commits nothing. */
+  private final @Nullable Receipts receipts;
+
+  private final PacketWriter.Mark replyStart;
+  private @Nullable Result result;
+  private @Nullable Result toReplay;
+  private boolean committed;
+  private boolean committedEarlier;
+  private boolean sideEffect;
+  private boolean nodeFailed;
+
+  CommandAttempt(
+      Session session, SessionState state, LinkPackets packets, long sessionKey, Ticket ticket) {
+    this.session = session;
+    this.state = state;
+    this.packets = packets;
+    this.sessionKey = sessionKey;
+    this.ticket = ticket;
+    receipts = session.services().engine().receipts().orElse(null);
+    replyStart = packets.writer().mark();
+  }
+
+  /** Continues where earlier attempts have left the session. Returns false if that is unknown. */
+  boolean begin() {
+    if (ticket.retry() && !resolve()) {
+      return false;
+    }
+    if (ticket.transactionLost() && !committed) {
+      session.transactions().replaceLost();
+    }
+    return true;
+  }
+
+  private boolean resolve() {
+    Receipts.Lookup found =
+        receipts == null
+            ? Receipts.Missing.UNKNOWN
+            : receipts.find(
+                sessionKey,
+                ticket.number(),
+                ticket.lostAfter().inLog(),
+                session.statement()::connectionKilled);
+    if (!(found instanceof Receipts.Receipt receipt)) {
+      return found == Receipts.Missing.NOT_COMMITTED;
+    }
+    committedEarlier = true;
+    committed = true;
+    session.consistency().committed();
+    ReceiptContent content = ReceiptContent.decode(receipt.content());
+    toReplay = content instanceof Result stored ? stored : null;
+    return content != Progress.PARTIAL;
+  }
+
+  @Override
+  public boolean replay(ResultSink sink) {
+    Result stored = toReplay;
+    if (stored == null) {
+      return false;
+    }
+    state.redo(stored.changes());
+    session.consistency().committed();
+    sink.ok(stored.affectedRows(), stored.insertId(), stored.info());
+    toReplay = null;
+    return true;
+  }
+
+  @Override
+  public void succeeded(long affectedRows, long insertId, String info) {
+    result = new Result(affectedRows, insertId, info, List.of());
+  }
+
+  @Override
+  public void beforeCommit(Transaction transaction, CommitPoint point) {
+    if (receipts != null) {
+      receipts.attach(
+          transaction, new Receipts.Receipt(sessionKey, ticket.number(), content(point).encode()));
+      committed = true;
+    }
+  }
+
+  private ReceiptContent content(CommitPoint point) {
+    if (committed || sideEffect || !packets.writer().mark().equals(replyStart)) {
+      return Progress.PARTIAL;
+    }
+    return switch (point) {
+      case START -> Progress.TRANSACTION_COMMITTED;
+      case MIDDLE -> Progress.PARTIAL;
+      case END -> result == null ? Progress.PARTIAL : withChanges(result);
+    };
+  }
+
+  /** A retry binds the parameters of its statement again, so that change needs no copy. */
+  private ReceiptContent withChanges(Result reply) {
+    state.checkpoint(false);
+    List<StateChange> changes =
+        state.peekChanges().stream()
+            .filter(change -> change.key().kind() != StateKey.Kind.STATEMENT)
+            .toList();
+    return state.withholds()
+        ? Progress.PARTIAL
+        : new Result(reply.affectedRows(), reply.insertId(), reply.info(), changes);
+  }
+
+  @Override
+  public void beforeSideEffect() {
+    if (sideEffect) {
+      return;
+    }
+    try {
+      packets.confirm(Signal.SIDE_EFFECT);
+      sideEffect = true;
+    } catch (PacketChannel.Closed e) {
+      packets.abort();
+      nodeFailed = true;
+      // Unlike an error, this passes through the condition handlers of a procedure.
+      throw new Redirect(
+          Redirect.Reason.UNAVAILABLE,
+          new SqlException(SqlError.NET_ERROR_ON_WRITE, "The proxy does not answer", e));
+    }
+  }
+
+  @Override
+  public void failed(SqlException error) {
+    if (error.getCause() instanceof EngineException cause) {
+      nodeFailed |=
+          error.error() == SqlError.SERVER_SHUTDOWN
+              || (cause instanceof EngineException.StorageFailure
+                  && receipts != null
+                  && receipts.closing());
+    }
+  }
+
+  /** Whether this or an earlier attempt has left a receipt. */
+  boolean committed() {
+    return committed;
+  }
+
+  /** Whether the reply would show a fault of this node, which a retry can hide. */
+  boolean needsRetry() {
+    return nodeFailed && !sideEffect && !session.statement().connectionKilled();
+  }
+
+  /** Whether the reply contradicts a receipt, as when a prepared statement's table is now gone. */
+  boolean contradictsReceipt() {
+    return committedEarlier && result == null;
+  }
+}

@@ -1,0 +1,67 @@
+package io.polarj.sql.protocol.proxied;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.polarj.engine.api.Receipts;
+import io.polarj.sql.session.StateKey;
+import io.polarj.sql.session.StateReader;
+import io.polarj.sql.session.StateWriter;
+import io.polarj.sql.session.transfer.StateChange;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** What a commit means for its command. The encoding is stored in redo. */
+@NullMarked
+sealed interface ReceiptContent {
+  /** Encoded as one byte, which is shorter than any result. */
+  enum Progress implements ReceiptContent {
+    /** The command can be neither answered nor repeated. */
+    PARTIAL,
+    /** It has only committed the open transaction, so it can run again without one. */
+    TRANSACTION_COMMITTED;
+
+    @Override
+    public byte[] encode() {
+      return new byte[] {(byte) ordinal()};
+    }
+  }
+
+  /**
+   * The command's first statement is complete, with this reply and these changes of its session.
+   */
+  record Result(long affectedRows, long insertId, String info, List<StateChange> changes)
+      implements ReceiptContent {
+    /** A result that is too large becomes {@link Progress#PARTIAL}. */
+    @Override
+    public byte[] encode() {
+      StateWriter out =
+          new StateWriter().number(affectedRows).number(insertId).bytes(info.getBytes(UTF_8));
+      long valueBytes = 0;
+      for (StateChange change : changes) {
+        valueBytes += change.value() == null ? 0 : change.value().length;
+        if (valueBytes > Receipts.MAX_CONTENT_BYTES) {
+          return Progress.PARTIAL.encode();
+        }
+        out.integer(change.key().kind().ordinal()).text(change.key().name()).bytes(change.value());
+      }
+      byte[] bytes = out.toBytes();
+      return bytes.length > Receipts.MAX_CONTENT_BYTES ? Progress.PARTIAL.encode() : bytes;
+    }
+  }
+
+  byte[] encode();
+
+  static ReceiptContent decode(byte[] bytes) {
+    if (bytes.length == 1) {
+      return Progress.values()[bytes[0]];
+    }
+    StateReader in = new StateReader(bytes);
+    List<StateChange> changes = new ArrayList<>();
+    Result result = new Result(in.number(), in.number(), new String(in.bytes(), UTF_8), changes);
+    while (in.hasMore()) {
+      changes.add(new StateChange(StateKey.Kind.values()[in.integer()].key(in.text()), in.bytes()));
+    }
+    return result;
+  }
+}

@@ -1,0 +1,44 @@
+package io.polarj.sql.session;
+
+import io.polarj.engine.api.Transaction;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.session.result.ResultSink;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Learns of each effect of a command that outlasts its session, before it happens. The proxy can
+ * then resolve the command after losing its reply (P1). Used by the connection's thread only.
+ */
+@NullMarked
+public interface CommandEffects {
+  /** For direct clients, and for commands that the proxy does not resolve. */
+  CommandEffects UNOBSERVED = new CommandEffects() {};
+
+  /** Where a commit lies within the client's statement. */
+  enum CommitPoint {
+    /** The statement has used no table yet, so only earlier statements' changes commit. */
+    START,
+    MIDDLE,
+    /** Only the statement's reply remains. */
+    END
+  }
+
+  /** The transaction has written, and commits next. */
+  default void beforeCommit(Transaction transaction, CommitPoint point) {}
+
+  /** Precedes any other effect, such as DDL or KILL. Throws if the effect must not happen. */
+  default void beforeSideEffect() {}
+
+  /** The client's statement has this result instead of rows. */
+  default void succeeded(long affectedRows, long insertId, String info) {}
+
+  default void failed(SqlException error) {}
+
+  /**
+   * If an earlier attempt has committed the client's statement, reports its result and returns
+   * true.
+   */
+  default boolean replay(ResultSink sink) {
+    return false;
+  }
+}
