@@ -112,7 +112,8 @@ class SimulatedClusterTest {
     "NO_LEASE_WAIT, ISOLATE_NODE, 10",
     "NO_LEASE_CHECK, DROP_INCOMING, 8",
     "NO_FLUSH_BOUND, ISOLATE_NODE, 3",
-    "EARLY_PURGE, DROP_LINK, 3"
+    "EARLY_PURGE, DROP_LINK, 3",
+    "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4"
   })
   @Tag("nightly")
   void oneOfFiveSeedsDetectsAMutantAndRepeatsItsFailure(Mutant mutant, Fault fault, int rounds)

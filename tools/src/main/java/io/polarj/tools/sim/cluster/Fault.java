@@ -1,9 +1,11 @@
 package io.polarj.tools.sim.cluster;
 
 import io.polarj.platform.random.RandomStream;
+import io.polarj.proxy.LinkSockets;
 import io.polarj.tools.sim.cluster.Host.Role;
 import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimProcess;
+import io.polarj.tools.support.Waits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,6 +33,12 @@ public enum Fault {
   DROP_LINK,
   /** The node loses PolarCtrl and the other nodes, but keeps its storage and its clients. */
   ISOLATE_NODE,
+  /** The node's replies reach no other host's proxy, until their links have timed out. */
+  BREAK_LINKS,
+  /**
+   * Those replies are lost for long enough to include a checkpoint, and then the node is killed.
+   */
+  KILL_UNHEARD_NODE,
   PACKET_LOSS,
   SLOW_DISK,
   /** The disks of the victim and of some other hosts have no free space. */
@@ -88,6 +96,12 @@ public enum Fault {
         int nodes = cluster.identity().announcer().port();
         others.forEach(to -> cluster.tcp().lose(machine, to, p -> p == ctrl || p == nodes, 1));
       }
+      case BREAK_LINKS ->
+          loseReplies(cluster, machine, others, LinkWire.OPTIONS.stallLimit().plusSeconds(1));
+      case KILL_UNHEARD_NODE -> {
+        loseReplies(cluster, machine, others, Duration.ofSeconds(2));
+        return KILL_NODE.inject(cluster, victim, duration, random);
+      }
       case PACKET_LOSS -> {
         int percent = 1 + random.nextInt(10);
         others.forEach(to -> cluster.tcp().lose(machine, to, _ -> true, percent / 100.0));
@@ -112,6 +126,13 @@ public enum Fault {
       }
     }
     return "";
+  }
+
+  private static void loseReplies(
+      Cluster cluster, Machine from, List<Machine> others, Duration wait) {
+    int links = LinkSockets.port(cluster.identity().announcer());
+    others.forEach(to -> cluster.tcp().lose(from, to, port -> port == links, 1));
+    Waits.pause(wait);
   }
 
   @Override

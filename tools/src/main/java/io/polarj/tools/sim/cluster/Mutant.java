@@ -2,6 +2,7 @@ package io.polarj.tools.sim.cluster;
 
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineBounds;
+import io.polarj.engine.trx.ReceiptTable;
 import io.polarj.tools.sim.rewrite.Redirect;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,9 @@ public enum Mutant {
   /** The primary flushes pages that are ahead of its replicas (R3). */
   NO_FLUSH_BOUND,
   /** Purge ignores the snapshots on replicas (R5). */
-  EARLY_PURGE;
+  EARLY_PURGE,
+  /** A checkpoint lists no receipts (P1). */
+  NO_CHECKPOINT_RECEIPTS;
 
   private static final String REPLICATION = "io/polarj/replication/primary/PrimaryReplication";
 
@@ -44,6 +47,10 @@ public enum Mutant {
           List.of(
               Redirect.of("io/polarj/engine/instance/EngineBounds", "flushBound", Mutant.class)
                   .in(REPLICATION));
+      case NO_CHECKPOINT_RECEIPTS ->
+          List.of(
+              Redirect.of("io/polarj/engine/trx/ReceiptTable", "checkpoint", Mutant.class)
+                  .in("io/polarj/engine/trx/Transactions"));
       case EARLY_PURGE ->
           List.of(
               Redirect.omit("io/polarj/engine/trx/PurgeHorizon", "addRemoteHold").in(REPLICATION));
@@ -53,6 +60,11 @@ public enum Mutant {
   /** The code of {@link #NO_FLUSH_BOUND}. */
   public static void flushBound(EngineBounds bounds, FlushBound ignored) {
     bounds.flushBound(FlushBound.NONE);
+  }
+
+  /** The code of {@link #NO_CHECKPOINT_RECEIPTS}. */
+  public static byte[] checkpoint(ReceiptTable ignored) {
+    return new byte[Long.BYTES];
   }
 
   @Override

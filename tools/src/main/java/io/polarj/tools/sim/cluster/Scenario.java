@@ -5,6 +5,7 @@ import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.server.cluster.OfflineEngine;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
@@ -89,7 +90,8 @@ public final class Scenario {
     cluster.create();
     require(await(RECOVERY_LIMIT, cluster::isWhole), "the cluster did not start: " + cluster);
     Workload workload =
-        new Workload(cluster.hosts().stream().map(Host::proxy).toList(), random.split("workload"));
+        new Workload(
+            cluster.hosts(), settings.get(ClientKeys.PROXY_PRIMARY_WAIT), random.split("workload"));
     while (round < plan.rounds()) {
       round++;
       round(workload);

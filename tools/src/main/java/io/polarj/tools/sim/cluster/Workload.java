@@ -26,7 +26,8 @@ final class Workload {
   private final List<Client> probes = new ArrayList<>();
 
   /** Creates the tables and starts the clients. */
-  Workload(List<SqlPort> ports, RandomStream random) {
+  Workload(List<Host> hosts, Duration primaryWait, RandomStream random) {
+    List<SqlPort> ports = hosts.stream().map(Host::proxy).toList();
     firstPort = ports.getFirst();
     lists = new ListAppendClients(firstPort, random.chance(0.5));
     threads = lists.threads();
@@ -38,6 +39,10 @@ final class Workload {
       lists.writeToProxy(port, think);
       probes.add(lists.probe(port, think));
       probes.addAll(lists.readFrom("a proxy", port, think));
+    }
+    for (int id = 0; id < hosts.size(); id++) {
+      Counter counter = new Counter(hosts.get(id), id, primaryWait, random.split("counter " + id));
+      threads.start("counter", ports.get(id), think, counter::increments);
     }
     for (Ledger ledger : ledgers) {
       threads.start("transfer", anyOf(ports, random), think, ledger::transfers);
