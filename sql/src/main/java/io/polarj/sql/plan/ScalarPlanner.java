@@ -11,6 +11,7 @@ import io.polarj.sql.operator.join.IndexJoinNode;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.operator.subquery.AdaptiveSubQuery;
 import io.polarj.sql.operator.subquery.KeyedRows;
+import io.polarj.sql.operator.subquery.SubQueryRows;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.batch.FloatingSums;
@@ -49,7 +50,8 @@ final class ScalarPlanner {
 
   Expr compile() {
     Planned perRow = subQueries.explained(subQuery, 2);
-    Expr run = subQueries.rows(subQuery.rel, perRow).scalar();
+    SubQueryRows runs = subQueries.rows(subQuery.rel, perRow);
+    Expr run = runs.scalar();
     GroupedSubQuery grouped =
         perRow.cost() > MembershipPlanner.CHEAP_RUN && locksNothing()
             ? GroupedSubQuery.of(subQuery, subQueries.outer())
@@ -63,7 +65,7 @@ final class ScalarPlanner {
     }
     boolean readsMost = isTableScan(perRow.node()) || perRow.cost() * FEW_RUNS >= once.cost();
     Expr lookup =
-        lookup(grouped, once, grouped.mayRaise() && readsMost ? perKey(grouped, perRow, run) : run);
+        lookup(grouped, once, grouped.mayRaise() && readsMost ? perKey(grouped, runs) : run);
     if (perRow.cost() >= once.cost()) {
       context.explain(subQuery, null, once);
       return lookup;
@@ -99,11 +101,11 @@ final class ScalarPlanner {
   }
 
   /** Hashes the rows once, and evaluates and aggregates those of a key when it is needed. */
-  private Expr perKey(GroupedSubQuery grouped, Planned perRow, Expr otherwise) {
+  private Expr perKey(GroupedSubQuery grouped, SubQueryRows perRow) {
     KeyedSubQuery form = KeyedSubQuery.of(subQuery, grouped, isTableScan(perRow.node()));
     Planned rows = subQueries.plan(form.rows(), Double.POSITIVE_INFINITY);
     if (!FloatingSums.agree(grouped.groups(), perRow.node(), rows.node())) {
-      return otherwise;
+      return perRow.scalar();
     }
     KeyedRows table = keyed(form.keys(), form.leading(), rows);
     int variable = References.freeVariables(subQuery.rel).keySet().iterator().next();
@@ -114,8 +116,8 @@ final class ScalarPlanner {
     PlanNode arguments = project(matches, form.arguments());
     PlanNode totals =
         AggregatePlanner.aggregateNode(form.aggregate(), ImmutableBitSet.of(), arguments, 1);
-    Planned result = new Planned(project(totals, List.of(form.value())), 1, rows.cost(), false);
-    return table.ifUsable(subQueries.rows(subQuery.rel, result).scalar(), otherwise);
+    PlanNode result = project(totals, List.of(form.value()));
+    return table.ifUsable(perRow.withPlan(result).scalar(), perRow.scalar());
   }
 
   private KeyedRows keyed(List<EqualityKey> keys, List<RexNode> leading, Planned rows) {

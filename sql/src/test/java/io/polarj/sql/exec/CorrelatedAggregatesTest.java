@@ -50,10 +50,15 @@ final class CorrelatedAggregatesTest {
       load(db);
       List<String> faults = new ArrayList<>();
       for (int i = 0; i < QUERIES; i++) {
-        faults.addAll(check(db, query()));
+        faults.addAll(check(db, query(), "DEFAULT", "DEFAULT", "3000"));
       }
       for (int i = 0; i < QUERIES / 8; i++) {
-        faults.addAll(check(db, queryWithJoin()));
+        faults.addAll(check(db, queryWithJoin(), "DEFAULT", "DEFAULT", "3000"));
+      }
+      // A repeated key warns once, if there is memory to keep its result.
+      db.run("INSERT INTO o SELECT id + " + OUTER_ROWS + ", k, name FROM o");
+      for (int i = 0; i < QUERIES / 2; i++) {
+        faults.addAll(check(db, query(), "DEFAULT"));
       }
       assertThat(String.join("\n", faults)).as("seed %d", SEED).isEmpty();
     }
@@ -145,7 +150,7 @@ final class CorrelatedAggregatesTest {
     return choices[random.nextInt(choices.length)];
   }
 
-  private List<String> check(SqlFixture db, String template) {
+  private List<String> check(SqlFixture db, String template, String... workMemories) {
     db.run("SET polarj_batch_execution = OFF, polarj_work_memory = DEFAULT");
     String expected = answer(db, template.replace("#", " FOR SHARE"));
     String query = template.replace("#", "");
@@ -153,7 +158,7 @@ final class CorrelatedAggregatesTest {
     for (String mode : List.of("OFF", "FORCED")) {
       String settings =
           "SET polarj_batch_execution = %s, polarj_work_memory = %s"
-              .formatted(mode, oneOf("DEFAULT", "DEFAULT", "3000"));
+              .formatted(mode, oneOf(workMemories));
       db.run(settings);
       long before = examined(db);
       String actual = answer(db, query);

@@ -22,6 +22,11 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
   private static final ValueOrder[] NO_GROUPS = {};
   private static final HashKey UNCORRELATED = new HashKey(Execution.NO_ROW);
 
+  /** Another plan for the same rows. Both share their results, so neither repeats a warning. */
+  public SubQueryRows withPlan(PlanNode other) {
+    return new SubQueryRows(other, slot, own, read, reruns);
+  }
+
   /** Applies {@code reduce} to the subquery's rows for this row. Null results are also cached. */
   Object value(Object[] row, EvalContext context, Function<RowSource, Object> reduce) {
     Execution execution = (Execution) context.statement();
