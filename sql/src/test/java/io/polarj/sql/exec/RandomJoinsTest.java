@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * MySQL. The properties {@code joins.seed} and {@code joins.queries} start a longer campaign.
  */
 @Tag("heavy")
+@Tag("nightly")
 class RandomJoinsTest {
   private static final long SEED = Long.getLong("polarj.seed", 29);
   private static final int QUERIES = Integer.getInteger("joins.queries", 150);

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @EnumSource(IndexStructure.class)
 @Tag("heavy")
+@Tag("nightly")
 class ForeignKeyHistoryTest {
   private static final long SEED = Long.getLong("polarj.seed", 1);
   private static final int TRANSACTIONS = Boolean.getBoolean("polarj.campaign") ? 5_000 : 80;
