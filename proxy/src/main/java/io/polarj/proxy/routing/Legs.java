@@ -49,6 +49,15 @@ final class Legs {
       return backend.primary();
     }
 
+    void reported(LinkFrame.Status status) {
+      strict = status.strict();
+      declinesReports = status.declinesReports();
+      restrictsReads = status.restrictsReads();
+      restartable = status.restartable();
+      acceptsTickets = !status.receiptPosition().equals(LinkFrame.Position.NONE);
+      backend.advanceReceiptPosition(status.receiptPosition());
+    }
+
     /** Sets whether this session counts towards the backend's load. */
     void loaded(boolean value) {
       if (value != loaded) {

@@ -1,12 +1,7 @@
 package io.polarj.proxy.routing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.util.ReferenceCountUtil;
 import io.polarj.platform.clock.Clock;
-import io.polarj.proxy.routing.Backend.Role;
 import io.polarj.proxy.routing.Legs.Leg;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.ConnectionMemory;
@@ -48,12 +43,6 @@ public final class ProxySession {
 
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
 
-  /** A read on a replica appears in the primary's process list after this time. */
-  static final long SLOW_READ_NANOS = 300_000_000L;
-
-  /** Among equally loaded replicas, a session moves on after this many reads. */
-  static final int READS_PER_TURN = 16;
-
   /** While the proxy stops, a session that has just been active gets this long to be told so. */
   static final long STOP_LINGER_NANOS = 250_000_000L;
 
@@ -71,13 +60,14 @@ public final class ProxySession {
   private final Client client;
   private final SessionStore store;
   private final Legs legs;
-  private final Greeter greeter;
+  private final Router router;
+  private final ClientOutput output;
+  private final OffloadedRead offloaded;
+  private final OpenTransaction transaction = new OpenTransaction();
   private final ArrayDeque<Packet> queue = new ArrayDeque<>();
   private long connectionId;
-  private long reads;
   private long commands;
   private int failedBulkyOpens;
-  private boolean greeted;
   private boolean draining;
   private boolean closed;
 
@@ -96,9 +86,6 @@ public final class ProxySession {
   /** The leg that runs the login or the request. */
   private Leg running;
 
-  /** The leg with the open transaction or table lock. */
-  private Leg holder;
-
   /** Until the position arrives, the request goes to no node. It could otherwise serve the next. */
   private boolean positionWanted;
 
@@ -107,16 +94,7 @@ public final class ProxySession {
    */
   private boolean ticketsKnown;
 
-  /** Whether the holder was lost, and no primary has replaced its transaction yet. */
-  private boolean transactionLost;
-
-  /** The end of the running command's reply, until its report arrives. */
-  private ByteBuf lastData;
-
   private boolean packetWanted;
-  private boolean activityShown;
-  private SessionIo.Link cancellation;
-  private long cancelledNanos;
 
   public ProxySession(SessionIo io, Backends backends, Clock clock, Client client) {
     this.io = io;
@@ -125,7 +103,9 @@ public final class ProxySession {
     this.client = client;
     store = new SessionStore(client.memory());
     legs = new Legs(io, store);
-    greeter = new Greeter(io);
+    router = new Router(backends, legs, store, clock);
+    output = new ClientOutput(io);
+    offloaded = new OffloadedRead(io, legs, store);
     sinceNanos = clock.nanoTime();
   }
 
@@ -149,12 +129,9 @@ public final class ProxySession {
     switch (frame) {
       case LinkFrame.Data data when leg == null -> data.bytes().release();
       case LinkFrame _ when leg == null -> {}
-      case LinkFrame.Data data when status == null && !greeted -> {
-        greeted = true;
-        greeter.received(leg.backend, data.bytes(), clock.nanoTime());
-      }
-      case LinkFrame.Data data when data.last() -> lastData = data.bytes();
-      case LinkFrame.Data data -> forward(data.bytes());
+      case LinkFrame.Data data when status == null && !output.greeted() ->
+          output.greet(leg.backend, data.bytes(), clock.nanoTime());
+      case LinkFrame.Data data -> output.relay(data, request);
       case Position position -> leg.backend.advanceReceiptPosition(position);
       case Signal.SIDE_EFFECT -> {
         request.attempts.sideEffectAnnounced();
@@ -172,25 +149,10 @@ public final class ProxySession {
     advance();
   }
 
-  private void forward(ByteBuf bytes) {
-    greeted = true;
-    if (request != null) {
-      request.answered = true;
-    }
-    io.sendToClient(bytes);
-  }
-
-  private ByteBuf takeLastData() {
-    ByteBuf bytes = lastData;
-    lastData = null;
-    return bytes;
-  }
-
   public void linkClosed(SessionIo.Link link) {
     Leg leg = legs.of(link);
-    if (link == cancellation) {
-      cancellation = null;
-    } else if (leg != null) {
+    offloaded.linkClosed(link);
+    if (leg != null) {
       lost(leg);
     }
     advance();
@@ -220,7 +182,7 @@ public final class ProxySession {
 
   /** Withheld state may be a cursor that the client is fetching. */
   private boolean drained() {
-    return draining && holder == null && !transactionLost && !primaryWithholds;
+    return draining && !transaction.exists() && !primaryWithholds;
   }
 
   /** Whether the session only waits for its client, so that one tick per second suffices. */
@@ -244,10 +206,7 @@ public final class ProxySession {
       home(); // KILL, the process list and user locks need the session on the primary.
     }
     advance();
-    if (cancellation != null && now - cancelledNanos > OPEN_TIMEOUT_NANOS) {
-      cancellation.close();
-      cancellation = null;
-    }
+    offloaded.tick(now);
     if (!closed && running == null && !positionWanted) {
       checkTimeouts(now);
     } else if (!closed && draining && request != null && request.dumpsBinlog()) {
@@ -264,17 +223,17 @@ public final class ProxySession {
     } else if (leg.home()) {
       if (leg.acceptsTickets
           && leg != running
-          && leg != holder
+          && leg != transaction.holder()
           && leg.backend.takePositionRefresh(now)) {
         leg.link.send(Signal.WANT_POSITION);
       }
     } else if (leg == running) {
-      if (gone && leg != holder && !request.answered) {
+      if (gone && leg != transaction.holder() && !request.answered) {
         lost(leg);
-      } else if (now - leg.usedNanos > SLOW_READ_NANOS) {
-        showActivity(leg, now);
+      } else {
+        offloaded.showIfSlow(leg, request, now);
       }
-    } else if (leg != holder
+    } else if (leg != transaction.holder()
         && (leg.backend.state != Backend.State.SERVING
             || now - leg.usedNanos > IDLE_REPLICA_LINK_NANOS)) {
       release(leg, true);
@@ -290,7 +249,7 @@ public final class ProxySession {
       }
     } else if (now - sinceNanos > TimeUnit.SECONDS.toNanos(status.waitTimeoutSeconds())) {
       SqlError idle = SqlError.CLIENT_INTERACTION_TIMEOUT;
-      writeError(idle, idle.message(), 0);
+      output.writeError(idle, idle.message(), 0);
       close(false);
     } else if (drained() && now - sinceNanos > STOP_LINGER_NANOS) {
       close(true);
@@ -312,7 +271,7 @@ public final class ProxySession {
 
   /** The response to an early greeting stays queued until a node asks, in case this one is lost. */
   private void forwardWantedPacket() {
-    boolean ahead = !greeted && greeter.greetedEarly();
+    boolean ahead = !output.greeted() && output.greeter().greetedEarly();
     if (queue.isEmpty() || !(packetWanted || ahead)) {
       return;
     }
@@ -344,7 +303,8 @@ public final class ProxySession {
     if (request.quits()) {
       close(true);
     } else if (drained()) {
-      sendError(
+      output.replyWithError(
+          request,
           SqlError.SERVER_SHUTDOWN,
           "This proxy is stopping, and nothing was executed. Reconnect and retry.");
       close(true);
@@ -354,7 +314,7 @@ public final class ProxySession {
 
   private void dispatch() {
     // A late cancellation must not hit the next statement.
-    Leg leg = chosen != null || cancellation != null ? chosen : choose();
+    Leg leg = chosen != null || offloaded.cancelling() ? chosen : choose();
     if (leg == null) {
       return;
     }
@@ -374,28 +334,20 @@ public final class ProxySession {
     send(
         leg,
         request.packet,
-        holder != null && holder != leg,
-        shouldDeclineReport(leg),
+        transaction.heldBeside(leg),
+        router.shouldDeclineReport(request, leg),
         request.restricted,
         leg.state.catchUp(),
         Objects.requireNonNullElse(latestCommit, Position.NONE),
         leg.home() && !request.restricted
-            ? request.attempts.begin(leg, transactionLost)
+            ? request.attempts.begin(leg, transaction.detached())
             : Ticket.NONE);
-  }
-
-  private boolean shouldDeclineReport(Leg leg) {
-    return (backends.routesReports() || request.restricted)
-        && request.movableQuery
-        && !request.report
-        && leg.declinesReports
-        && leg.backend.role() != Role.REPORT_REPLICA;
   }
 
   /** Most commands inside a transaction use its snapshot, so the replica asks for the others. */
   private boolean needsPosition(Leg leg) {
     return request.latestCommit == null
-        && holder == null
+        && transaction.holder() == null
         && !leg.home()
         && leg.strict
         && legs.home() != null
@@ -428,68 +380,18 @@ public final class ProxySession {
   private Leg choose() {
     request.movableQuery = false;
     request.restricted = false;
-    if (request.primaryOnly || transactionLost || request.attempts.inDoubt()) {
+    if (request.primaryOnly || transaction.detached() || request.attempts.inDoubt()) {
       return home();
     }
-    if (holder != null) {
-      return holder;
+    if (transaction.holder() != null) {
+      return transaction.holder();
     }
-    Intent intent = request.intent(store);
-    if (primaryWithholds || store.pinnedToPrimary() || !intent.offloads(status)) {
-      return home();
-    }
-    request.movableQuery = intent == Intent.READ;
-    request.restricted = readsOnNearPrimary();
-    Backend replica = request.restricted ? null : chooseReplica();
+    Backend replica = primaryWithholds ? null : router.replicaFor(request, status, connectionId);
     if (replica == null) {
       return home();
     }
     Leg leg = legs.to(replica);
     return leg != null ? leg : open(replica, Purpose.OFFLOAD);
-  }
-
-  /**
-   * On the primary's host, a replica would cost a round trip. Transactions and reports still use
-   * one.
-   */
-  private boolean readsOnNearPrimary() {
-    Leg home = legs.home();
-    return request.movableQuery
-        && !request.report
-        && !request.triedOnPrimary
-        && status.autocommit()
-        && status.strict()
-        && home != null
-        && home.restrictsReads
-        && backends.isNearAndFree(home.backend, clock.nanoTime());
-  }
-
-  /** Returns null for the primary. */
-  private Backend chooseReplica() {
-    long turn = connectionId + reads++ / READS_PER_TURN;
-    long now = clock.nanoTime();
-    List<Backend> failed = request.failedReplicas;
-    if (request.report) {
-      Backend reserved = backends.replica(Role.REPORT_REPLICA, failed, turn, now);
-      return reserved != null ? reserved : backends.replica(Role.REPLICA, failed, turn, now);
-    }
-    if (!failed.isEmpty()) {
-      return null;
-    }
-    Backend replica = backends.replica(Role.REPLICA, failed, turn, now);
-    return replica != null || primaryCanReturnReport(now)
-        ? replica
-        : backends.replica(Role.REPORT_REPLICA, failed, turn, now);
-  }
-
-  /** A transaction could not leave the primary for its later reports, so it never starts there. */
-  private boolean primaryCanReturnReport(long now) {
-    Leg home = legs.home();
-    return request.movableQuery
-        && status.autocommit()
-        && home != null
-        && home.declinesReports
-        && home.backend.available(now);
   }
 
   /** The leg to the primary, opened if necessary; null if there is no primary. */
@@ -501,7 +403,7 @@ public final class ProxySession {
     if (status != null) {
       return open(primary, Purpose.HOME);
     }
-    if (!greeter.greetedEarly()) {
+    if (!output.greeter().greetedEarly()) {
       connectionId = client.connectionIds().getAsLong();
     }
     return open(primary, Purpose.LOGIN);
@@ -516,7 +418,7 @@ public final class ProxySession {
             client.address(),
             client.tlsOffered(),
             purpose == Purpose.LOGIN
-                ? greeter.begin(backend, connectionId, clock.nanoTime())
+                ? output.greeter().begin(backend, connectionId, clock.nanoTime())
                 : leg.state.catchUp(),
             true,
             client.sessionKey()));
@@ -524,16 +426,11 @@ public final class ProxySession {
   }
 
   private void reported(Leg leg, Report report) {
-    if (leg == running && lastData != null) {
-      forward(takeLastData());
+    if (leg == running) {
+      output.completeReply(request);
     }
-    leg.restartable = report.status().restartable();
-    leg.acceptsTickets = !report.status().receiptPosition().equals(Position.NONE);
-    leg.backend.advanceReceiptPosition(report.status().receiptPosition());
+    leg.reported(report.status());
     ticketsKnown |= leg.acceptsTickets;
-    leg.strict = report.status().strict();
-    leg.declinesReports = report.status().declinesReports();
-    leg.restrictsReads = report.status().restrictsReads();
     if (!leg.ready && status != null) {
       leg.ready = true; // The node only confirms the state that it was sent.
       failedBulkyOpens = 0;
@@ -543,7 +440,7 @@ public final class ProxySession {
     if (!store.withinLimit()) {
       // The client has its reply, so it reads the error after its next command.
       SqlError error = SqlError.PROXY_MEMORY_LIMIT;
-      writeError(error, error.message(), 1);
+      output.writeError(error, error.message(), 1);
       close(false);
       return;
     }
@@ -558,8 +455,10 @@ public final class ProxySession {
     if (leg.home()) {
       primaryWithholds = status.withholds();
     }
-    transactionLost = false;
-    trackHolder(leg, report);
+    if (report.endedTransaction() && transaction.heldBeside(leg)) {
+      release(transaction.holder(), true);
+    }
+    transaction.reported(leg, status.holdsNode());
     leg.ready = true;
     stopRunning();
     if (request != null) {
@@ -573,18 +472,6 @@ public final class ProxySession {
       primaryWithholds = false;
     }
     release(leg, true);
-  }
-
-  private void trackHolder(Leg leg, Report report) {
-    if (report.endedTransaction() && holder != null && holder != leg) {
-      release(holder, true);
-    }
-    if (status.holdsNode()) {
-      holder = leg;
-    } else if (holder == leg) {
-      holder = null;
-    }
-    leg.loaded(holder == leg);
   }
 
   private void finish(Leg leg, Report report) {
@@ -602,24 +489,7 @@ public final class ProxySession {
                   Unpooled.wrappedBuffer(report.rest()), report.restSequence(), Discard.NONE),
               ++commands);
     }
-    switch (report.outcome()) {
-      case REPORT -> request.report = true;
-      case REROUTE -> request.primaryOnly = false;
-      case UNAVAILABLE -> {
-        leg.backend.failed(clock.nanoTime());
-        if (leg.home() || holder != null) {
-          request.primaryOnly = !request.restricted;
-        } else {
-          request.failedOn(leg.backend);
-        }
-      }
-      default -> {
-        request.primaryOnly = true;
-        if (holder == null && request.statement() != null) {
-          store.needsPrimary(request.statement());
-        }
-      }
-    }
+    router.returned(request, leg, report.outcome(), transaction.holder() != null);
   }
 
   private void stopRunning() {
@@ -629,36 +499,19 @@ public final class ProxySession {
     running = null;
     packetWanted = false;
     sinceNanos = clock.nanoTime();
-    if (activityShown && legs.home() != null) {
-      legs.home().link.send(new LinkFrame.Activity("", null, 0));
-    }
-    activityShown = false;
-  }
-
-  private void showActivity(Leg leg, long now) {
-    Leg home = legs.home();
-    if (!activityShown && home != null && home.ready) {
-      activityShown = true;
-      home.link.send(
-          new LinkFrame.Activity(
-              leg.backend.member().name(),
-              request.describe(store),
-              TimeUnit.NANOSECONDS.toMillis(now - leg.usedNanos)));
-    }
+    offloaded.ended();
   }
 
   private void cancelOffloaded() {
-    if (running != null && !running.home() && cancellation == null) {
-      cancellation = io.connect(running.backend);
-      cancelledNanos = clock.nanoTime();
-      cancellation.send(new LinkFrame.Cancel(connectionId));
+    if (running != null && !running.home()) {
+      offloaded.cancel(running.backend, connectionId, clock.nanoTime());
     }
   }
 
   /** The link has broken, or its node was replaced. */
   private void lost(Leg leg) {
     leg.backend.failed(clock.nanoTime());
-    if ((leg == holder && !mayLoseTransaction())
+    if ((leg == transaction.holder() && !mayLoseTransaction(leg))
         || (leg.home() && primaryWithholds)
         || (leg == running && !mayRunAgain(leg))) {
       failUnknown("node " + leg.backend.member().name());
@@ -671,14 +524,14 @@ public final class ProxySession {
       if (!leg.home() && (leg == running || leg == chosen) && request.report) {
         request.failedOn(leg.backend);
       }
-      transactionLost |= leg == holder;
+      transaction.detachFrom(leg);
       release(leg, false);
     }
   }
 
   /** A command that runs aside still relies on the transaction. */
-  private boolean mayLoseTransaction() {
-    return ticketsKnown && holder.restartable && (running == null || running == holder);
+  private boolean mayLoseTransaction(Leg leg) {
+    return ticketsKnown && leg.restartable && (running == null || running == leg);
   }
 
   private boolean refusedBulk(Leg leg) {
@@ -687,7 +540,7 @@ public final class ProxySession {
 
   private boolean mayRunAgain(Leg leg) {
     if (request == null) {
-      return !greeted;
+      return !output.greeted();
     }
     if (request.answered) {
       return false;
@@ -695,7 +548,7 @@ public final class ProxySession {
     // Inside a transaction, BEGIN commits.
     return !leg.home()
         || request.restricted
-        || (leg != holder && request.intent(store).repeatable())
+        || (leg != transaction.holder() && request.intent(store).repeatable())
         || request.attempts.retryAfterLoss(
             leg.backend, clock.nanoTime(), backends.primaryWaitNanos());
   }
@@ -704,7 +557,7 @@ public final class ProxySession {
   private void release(Leg leg, boolean orderly) {
     legs.close(leg, orderly);
     if (leg == running) {
-      ReferenceCountUtil.release(takeLastData());
+      output.discardReplyEnd();
     }
     if (leg == running && status == null) {
       running = null; // The login keeps its deadline.
@@ -714,9 +567,7 @@ public final class ProxySession {
     if (leg == chosen) {
       chosen = null;
     }
-    if (leg == holder) {
-      holder = null;
-    }
+    transaction.closed(leg);
   }
 
   private void failUnknown(String node) {
@@ -738,23 +589,8 @@ public final class ProxySession {
 
   /** Sends the error if the client is waiting for a reply, and ends the session. */
   private void fail(SqlError error, String message) {
-    sendError(error, message);
+    output.replyWithError(request, error, message);
     close(false);
-  }
-
-  private void sendError(SqlError error, String message) {
-    if (request == null ? !greeted : !request.answered) {
-      int inLogin = greeter.greetedEarly() ? Greeter.REPLY_SEQUENCE : 0;
-      writeError(error, message, request == null ? inLogin : request.packet.sequence() + 1);
-    }
-  }
-
-  private void writeError(SqlError error, String message, int sequence) {
-    byte[] text =
-        ((greeted || greeter.greetedEarly() ? "#" + error.sqlState() : "") + message)
-            .getBytes(UTF_8);
-    ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(sequence);
-    io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
   }
 
   private void close(boolean orderly) {
@@ -762,7 +598,7 @@ public final class ProxySession {
       return;
     }
     closed = true;
-    ReferenceCountUtil.release(takeLastData());
+    output.discardReplyEnd();
     cancelOffloaded();
     legs.all().forEach(leg -> legs.close(leg, orderly || !leg.home()));
     if (request != null) {

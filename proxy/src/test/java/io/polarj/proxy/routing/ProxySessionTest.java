@@ -391,7 +391,7 @@ final class ProxySessionTest {
   void theLeastLoadedReplicaGetsTheRead() {
     topology("a", "b", "c");
     String busy = new Client().query("SELECT slow").node;
-    for (int i = 0; i < 2 * ProxySession.READS_PER_TURN; i++) {
+    for (int i = 0; i < 2 * Router.READS_PER_TURN; i++) {
       assertThat(client.run("SELECT 1", IDLE).node).isNotIn("a", busy);
     }
   }
@@ -498,11 +498,11 @@ final class ProxySessionTest {
       String reserved, String replicas, String old, String read, String report) {
     nodesOfRelease04.addAll(names(old));
     reserve(names(reserved), names(replicas).toArray(String[]::new));
-    for (int i = 0; i < 2 * ProxySession.READS_PER_TURN; i++) {
+    for (int i = 0; i < 2 * Router.READS_PER_TURN; i++) {
       assertThat(route(false)).isEqualTo(read);
       assertThat(route(true)).isEqualTo(report);
     }
-    long declined = report.length() == 1 ? 0 : 2 * ProxySession.READS_PER_TURN;
+    long declined = report.length() == 1 ? 0 : 2 * Router.READS_PER_TURN;
     assertThat(backends.reports()).isEqualTo(report.endsWith("c") ? declined : 0);
     assertThat(backends.reportsElsewhere()).isEqualTo(report.endsWith("c") ? 0 : declined);
   }
@@ -516,7 +516,7 @@ final class ProxySessionTest {
   void aReportTriesEachReportReplicaOnce(String failing, String route) {
     for (boolean crash : List.of(false, true)) {
       reserve(Set.of("c", "d"), "b", "c", "d");
-      for (int i = 0; i < ProxySession.READS_PER_TURN; i++) {
+      for (int i = 0; i < Router.READS_PER_TURN; i++) {
         assertThat(route(true, failing(failing, crash))).matches(route);
       }
     }
@@ -591,7 +591,7 @@ final class ProxySessionTest {
   @ValueSource(strings = {"a", "b", "c"})
   void readsStayOnTheProxysHostUntilItsNodeIsBusy(String host) {
     runOn(host);
-    for (int i = 0; i < 2 * ProxySession.READS_PER_TURN; i++) {
+    for (int i = 0; i < 2 * Router.READS_PER_TURN; i++) {
       assertThat(route(false)).isEqualTo(host);
     }
     Client.FakeLink first = client.query("SELECT");

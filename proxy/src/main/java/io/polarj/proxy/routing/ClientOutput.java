@@ -1,0 +1,89 @@
+package io.polarj.proxy.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.protocol.link.LinkFrame;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a session sends to its client: the nodes' replies and the proxy's own errors. A null request
+ * stands for the login. Confined to the session's loop.
+ */
+@NullMarked
+final class ClientOutput {
+  private final SessionIo io;
+  private final Greeter greeter;
+  private boolean greeted;
+
+  /** The end of the running command's reply, until its report arrives. */
+  private @Nullable ByteBuf replyEnd;
+
+  ClientOutput(SessionIo io) {
+    this.io = io;
+    greeter = new Greeter(io);
+  }
+
+  Greeter greeter() {
+    return greeter;
+  }
+
+  /** Whether a node's first packet has arrived. */
+  boolean greeted() {
+    return greeted;
+  }
+
+  void greet(Backend primary, ByteBuf packet, long nowNanos) {
+    greeted = true;
+    greeter.received(primary, packet, nowNanos);
+  }
+
+  void relay(LinkFrame.Data data, @Nullable Request request) {
+    if (data.last()) {
+      replyEnd = data.bytes();
+    } else {
+      forward(data.bytes(), request);
+    }
+  }
+
+  void completeReply(@Nullable Request request) {
+    if (replyEnd != null) {
+      forward(replyEnd, request);
+      replyEnd = null;
+    }
+  }
+
+  void discardReplyEnd() {
+    if (replyEnd != null) {
+      replyEnd.release();
+      replyEnd = null;
+    }
+  }
+
+  private void forward(ByteBuf bytes, @Nullable Request request) {
+    greeted = true;
+    if (request != null) {
+      request.answered = true;
+    }
+    io.sendToClient(bytes);
+  }
+
+  /** Sends the error if the client is waiting for the start of a reply. */
+  void replyWithError(@Nullable Request request, SqlError error, String message) {
+    if (request == null ? !greeted : !request.answered) {
+      int inLogin = greeter.greetedEarly() ? Greeter.REPLY_SEQUENCE : 0;
+      writeError(error, message, request == null ? inLogin : request.packet.sequence() + 1);
+    }
+  }
+
+  void writeError(SqlError error, String message, int sequence) {
+    byte[] text =
+        ((greeted || greeter.greetedEarly() ? "#" + error.sqlState() : "") + message)
+            .getBytes(UTF_8);
+    ByteBuf packet = Unpooled.buffer().writeMediumLE(3 + text.length).writeByte(sequence);
+    io.sendToClient(packet.writeByte(0xff).writeShortLE(error.code()).writeBytes(text));
+  }
+}
