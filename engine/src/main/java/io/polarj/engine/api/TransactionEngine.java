@@ -55,6 +55,12 @@ public interface TransactionEngine extends EngineInfo {
     return Optional.empty();
   }
 
+  /** Present if {@link #receipts} is. */
+  @Internal
+  default Optional<Suspensions> suspensions() {
+    return Optional.empty();
+  }
+
   default XaBranches xaBranches() {
     throw new EngineException.NotSupported("XA");
   }

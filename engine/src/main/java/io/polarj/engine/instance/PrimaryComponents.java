@@ -1,5 +1,8 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.trx.SuspendedTransactions;
+import io.polarj.engine.lock.KeyRangeLock;
+import io.polarj.engine.lock.LockedIndex;
 import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
@@ -72,6 +75,7 @@ final class PrimaryComponents {
   final LsmSizes lsmSizes;
   final LsmMaintenance lsm;
   final PreparedTransactions prepared;
+  final SuspendedTransactions suspended;
   final BackgroundRollbacks rollbacks;
   final DdlRunner ddlStatements;
   final TableFiles tableFiles;
@@ -191,12 +195,11 @@ final class PrimaryComponents {
     transactions.onEnd(this::transactionEnded);
     prepared = new PreparedTransactions(transactions);
     rollbacks = transactions.backgroundRollbacks();
+    suspended = new SuspendedTransactions(transactions, kernel.threads(), hostClock::nanoTime);
+    List<UndoSegments.Loser> unfinished = LoggedDdl.recover(transactions, found.get(0).losers());
     prepared
-        .recover(
-            LoggedDdl.recover(transactions, found.get(0).losers()),
-            lock -> tableById(lock.tableId()).index(lock.indexId()))
+        .recover(suspended.recover(unfinished, this::indexOf), this::indexOf)
         .forEach(transactions::rollBackLater);
-
     hooks.ddlLocks = new DdlLockLog(kernel);
     ddlStatements =
         new DdlRunner(
@@ -224,6 +227,7 @@ final class PrimaryComponents {
       openLsmTables();
     });
     rollbacks.start();
+    suspended.start();
     purge.start();
     flashback.start();
     lsm.start();
@@ -251,7 +255,7 @@ final class PrimaryComponents {
   private void releaseSpace() {
     unusedFiles.removeDropped(purge.readerBound());
     maintenance.afterPurge(transactions.segments());
-    if (rollbacks.idle() && prepared.none()) {
+    if (rollbacks.idle() && prepared.none() && suspended.none()) {
       kernel.spaceMaintenance().reserve().releaseInheritedClaims();
     }
   }
@@ -265,6 +269,10 @@ final class PrimaryComponents {
   private AutoIncrement autoIncrement(long tableId) {
     return new AutoIncrement(
         dictionary.autoIncrement(tableId), bound -> dictionary.autoIncrement(tableId, bound));
+  }
+
+  private LockedIndex indexOf(KeyRangeLock lock) {
+    return tableById(lock.tableId()).index(lock.indexId());
   }
 
   private TableData tableById(long id) {
@@ -289,6 +297,7 @@ final class PrimaryComponents {
   void close() {
     binlog.close();
     rollbacks.close();
+    suspended.close();
     purge.close();
     flashback.close();
     lsm.close();
@@ -308,12 +317,15 @@ final class PrimaryComponents {
   void halt(boolean idle) {
     binlog.stop();
     rollbacks.stop();
+    suspended.stop();
     purge.stop();
     flashback.stop();
     abortWaits();
     try {
       if (idle && kernel.redo().healthy()) {
         tables.storeExactAutoIncrements();
+      }
+      if ((idle || suspended.anyOutgoing()) && kernel.redo().healthy()) {
         kernel.log().waitDurable(kernel.redo().newestLsn());
       }
     } finally {
@@ -325,6 +337,7 @@ final class PrimaryComponents {
   void abandon() {
     binlog.stop();
     rollbacks.stop();
+    suspended.stop();
     purge.stop();
     flashback.stop();
     maintenance.abandon();
@@ -334,6 +347,7 @@ final class PrimaryComponents {
     kernel.abandon();
     binlog.close();
     rollbacks.close();
+    suspended.close();
     purge.close();
     flashback.close();
   }

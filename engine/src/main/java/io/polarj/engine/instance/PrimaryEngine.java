@@ -1,5 +1,6 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.Flashback;
@@ -189,6 +190,11 @@ public final class PrimaryEngine implements ForwardedDdl {
     return formatLevel().atLeast(FormatLevel.V0_6)
         ? Optional.of(components.receipts)
         : Optional.empty();
+  }
+
+  @Override
+  public Optional<Suspensions> suspensions() {
+    return receipts().map(_ -> components.suspended);
   }
 
   @Override

@@ -23,14 +23,21 @@ public final class KeyRangeLocks {
     this.holder = holder;
   }
 
-  /** Passes every lock to the sink at least once. No latch is held while the sink runs. */
-  public void export(Consumer<KeyRangeLock> sink) {
+  /**
+   * Passes every lock to the sink at least once. No latch is held while the sink runs.
+   *
+   * @param writesRemain whether no write can be undone before the transaction ends. Locks that the
+   *     written records imply are then omitted.
+   */
+  public void export(boolean writesRemain, Consumer<KeyRangeLock> sink) {
+    holder.postponed().forEach(sink); // First, because they may move to their pages meanwhile.
+    boolean omitImplied = writesRemain && holder.transactionId != 0;
     long merged;
     do {
       merged = mergedPages();
       // A split appends to the list. A merge may move locks to a page that was already visited.
       for (int i = 0; i < holder.lockedPages(); i++) {
-        rangesOf(holder.lockedPage(i)).forEach(sink);
+        rangesOf(holder.lockedPage(i), omitImplied).forEach(sink);
       }
     } while (merged != mergedPages());
   }
@@ -49,7 +56,7 @@ public final class KeyRangeLocks {
     }
   }
 
-  private List<KeyRangeLock> rangesOf(LockBits locks) {
+  private List<KeyRangeLock> rangesOf(LockBits locks, boolean omitImplied) {
     PageLocks page = locks.page;
     try (IndexLeaf leaf = page.index.tree().latchPage(page.pageId, _ -> !retired(page))) {
       if (leaf == null) {
@@ -59,11 +66,11 @@ public final class KeyRangeLocks {
       synchronized (page) {
         Arrays.setAll(bits, locks::get);
       }
-      return rangesOf(page.index, leaf, bits);
+      return rangesOf(page.index, leaf, bits, omitImplied);
     }
   }
 
-  private List<KeyRangeLock> rangesOf(LockedIndex index, IndexLeaf leaf, int[] bits) {
+  private List<KeyRangeLock> rangesOf(LockedIndex index, IndexLeaf leaf, int[] bits, boolean omitImplied) {
     List<KeyRangeLock> ranges = new ArrayList<>();
     int count = leaf.count();
     int first = 0;
@@ -74,7 +81,7 @@ public final class KeyRangeLocks {
       while (gaps && last + 1 < count && bits[last + 1] == bits[first]) {
         last++;
       }
-      if (gaps || (bits[first] != 0 && !lockedImplicitly(index, leaf, first))) {
+      if (gaps || (bits[first] != 0 && !(omitImplied && lockedImplicitly(index, leaf, first)))) {
         ranges.add(range(index, bits[first], leaf.key(first), leaf.key(last)));
       }
       first = last + 1;
@@ -109,6 +116,7 @@ public final class KeyRangeLocks {
    * used, by which time the transaction may have ended.
    */
   public void restore(LockedIndex index, KeyRangeLock range) {
+    holder.postpone(range);
     index
         .tree()
         .restoreLocks(
@@ -119,6 +127,7 @@ public final class KeyRangeLocks {
               if (!holder.ended()) {
                 grant(index, range);
               }
+              holder.granted(range);
             });
   }
 

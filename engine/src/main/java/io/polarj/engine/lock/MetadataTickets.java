@@ -93,4 +93,16 @@ public final class MetadataTickets {
   public List<ObjectName> names(MetadataMode mode) {
     return held.stream().filter(t -> t.mode == mode).map(t -> t.lock.name).toList();
   }
+
+  public record Held(ObjectName name, MetadataMode mode) {}
+
+  /** In the order of acquisition. */
+  public List<Held> list() {
+    return held.stream().map(ticket -> new Held(ticket.lock.name, ticket.mode)).toList();
+  }
+
+  /** Whether the owner also relies on its session's LOCK TABLES. */
+  public boolean inherits() {
+    return parent != null;
+  }
 }

@@ -1,5 +1,6 @@
 package io.polarj.engine.lock;
 
+import java.util.Collections;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.TransactionStatus;
 import java.time.Instant;
@@ -29,6 +30,10 @@ public final class RowLockHolder {
   private final boolean readOnly;
   private final long startedMillis = System.currentTimeMillis();
   private final List<LockBits> pages = new ArrayList<>();
+
+  /** Restored locks that their index grants only when the range is used. Usually null. */
+  private Set<KeyRangeLock> postponed;
+
   private boolean ended;
 
   public RowLockHolder(LockOwner owner, IsolationLevel isolation, boolean readOnly) {
@@ -44,6 +49,21 @@ public final class RowLockHolder {
   /** Returns false if the transaction has ended and would never release the locks. */
   synchronized boolean adopt(LockBits locks) {
     return !ended && pages.add(locks);
+  }
+
+  synchronized void postpone(KeyRangeLock lock) {
+    if (postponed == null) {
+      postponed = new HashSet<>();
+    }
+    postponed.add(lock);
+  }
+
+  synchronized void granted(KeyRangeLock lock) {
+    postponed.remove(lock);
+  }
+
+  synchronized List<KeyRangeLock> postponed() {
+    return postponed == null ? List.of() : List.copyOf(postponed);
   }
 
   synchronized boolean ended() {

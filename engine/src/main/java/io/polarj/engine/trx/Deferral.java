@@ -90,6 +90,10 @@ public final class Deferral {
     }
   }
 
+  Set<Long> observedTables() {
+    return observedTables;
+  }
+
   public boolean othersObserveEntries(long tableId) {
     int observers = gates.observers(tableId);
     return observers > 1 || (observers == 1 && !observedTables.contains(tableId));

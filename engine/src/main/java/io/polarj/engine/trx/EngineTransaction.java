@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.platform.Invariant;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
@@ -71,12 +72,11 @@ public final class EngineTransaction implements Transaction {
     this.lockHolder = new RowLockHolder(owner, isolation, this.readOnly);
   }
 
-  private record Point(
-      EngineTransaction of, long position, int metadataLocks, EventBuffer.Mark events)
-      implements Savepoint {
+  private record Point(EngineTransaction of, TransactionImage.Point state) implements Savepoint {
     @Override
     public long retainedBytes() {
-      return events.buffer() == null ? 0 : events.buffer().capacity();
+      ByteBuffer buffer = state.events().buffer();
+      return buffer == null ? 0 : buffer.capacity();
     }
   }
 
@@ -215,33 +215,41 @@ public final class EngineTransaction implements Transaction {
   public Savepoint savepoint() {
     requireActive();
     deferral.write();
-    return new Point(
-        this,
-        lease == null ? 0 : lease.segment().end(),
+    return new Point(this, currentPoint());
+  }
+
+  private TransactionImage.Point currentPoint() {
+    return new TransactionImage.Point(
+        lease == null || lease.records() == 0 ? 0 : lease.segment().end(),
         owner.metadata().count(),
         events == null ? EventBuffer.Mark.START : events.mark());
+  }
+
+  private TransactionImage.Point pointOf(Savepoint savepoint) {
+    if (!(savepoint instanceof Point point) || point.of != this) {
+      throw new IllegalArgumentException("the savepoint belongs to another transaction");
+    }
+    return point.state;
   }
 
   @Override
   public void rollbackTo(Savepoint savepoint) {
     requireActive();
-    if (!(savepoint instanceof Point point) || point.of != this) {
-      throw new IllegalArgumentException("the savepoint belongs to another transaction");
-    }
+    TransactionImage.Point point = pointOf(savepoint);
     if (deferral.pending()) {
       deferral.discard();
     }
     if (lease == null) {
       // mysqldump relies on this to let DDL run on the tables that it has finished.
       if (!readNewest) {
-        shared.metadataLocks().releaseSince(owner, point.metadataLocks);
+        shared.metadataLocks().releaseSince(owner, point.metadataLocks());
       }
       return;
     }
-    long limit = point.position == 0 ? lease.start() : point.position;
+    long limit = point.position() == 0 ? lease.start() : point.position();
     try {
       if (events != null) {
-        events.rollBackTo(point.events, limit);
+        events.rollBackTo(point.events(), limit);
       }
       if (limit != lease.segment().end()) {
         lease.markUndone();
@@ -425,6 +433,69 @@ public final class EngineTransaction implements Transaction {
     shared.rowLocks().register(lockHolder, id);
   }
 
+  /** Whether a {@link TransactionImage} and the row locks describe this transaction completely. */
+  boolean hasImage() {
+    return open.get()
+        && heldPast == null
+        && snapshotSource == null
+        && !owner.metadata().inherits()
+        && !deferral.pending()
+        && (events == null || lease.records() > 0);
+  }
+
+  /** Recovery cannot find a transaction without undo, so that gets a new id when it writes. */
+  TransactionImage image(List<Savepoint> savepoints) {
+    boolean keepsSnapshot = snapshot != 0 && !snapshotProvisional && !isolation.snapshotPerStatement();
+    return new TransactionImage(
+        isolation,
+        readOnly,
+        readNewest,
+        keepsSnapshot ? shared.table().viewOf(snapshot) : null,
+        lease == null || lease.records() == 0
+            ? null
+            : new TransactionImage.Writes(id, modifiedRows, shared.unpublished().following(), lease.state(), claim.needs()),
+        owner.metadata().list(),
+        List.copyOf(deferral.observedTables()),
+        currentPoint(),
+        savepoints.stream().map(this::pointOf).toList());
+  }
+
+  /** Before purge starts: continues from an image. {@code found} is null if it has no writes. */
+  void restore(TransactionImage image, UndoSegments.Loser found) {
+    if (found != null) {
+      resume(found);
+      lease = new UndoLease(found, image.writes().lease());
+      modifiedRows = image.writes().modifiedRows();
+      owner.weight(modifiedRows);
+      events = new EventBuffer(shared.undoLog(), lease, id);
+      events.continueAt(image.current().events());
+    }
+    if (image.view() != null) {
+      snapshot = image.view().lsn();
+      slot = shared.snapshots().acquireSlot(owner);
+      shared.snapshots().hold(slot, snapshot);
+      shared.table().learnSnapshot(image.view(), shared.snapshots());
+    }
+    readNewest = image.readNewest();
+    image.metadataLocks().forEach(held -> lockMetadata(held.name(), held.mode()));
+    image.observedTables().forEach(deferral::observeEntries);
+    Invariant.check(
+        currentPoint().equals(image.current()), "EngineTransaction", "it differs from its image");
+  }
+
+  /** Readies a restored transaction for its session. Throws {@code NoSpace}. */
+  List<Savepoint> reattach(TransactionImage image) {
+    if (image.writes() != null) {
+      claim.renew(shared.reserve(), image.writes().rollback());
+    }
+    locks(); // From now on, lockBytes counts the restored locks.
+    return image.savepoints().stream().<Savepoint>map(point -> new Point(this, point)).toList();
+  }
+
+  int lockedPages() {
+    return lockHolder.lockedPages();
+  }
+
   KeyRangeLocks keyRangeLocks() {
     return new KeyRangeLocks(shared.rowLocks(), lockHolder);
   }
@@ -517,7 +588,7 @@ public final class EngineTransaction implements Transaction {
   public boolean wroteSince(Savepoint savepoint, long trxId, long rollPointer) {
     return lease != null
         && trxId == id
-        && lease.order(rollPointer) >= lease.order(((Point) savepoint).position);
+        && lease.order(rollPointer) >= lease.order(((Point) savepoint).state.position());
   }
 
   public TransactionLocks locks() {

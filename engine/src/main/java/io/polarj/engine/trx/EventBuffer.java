@@ -84,6 +84,11 @@ final class EventBuffer {
         }
       }
     }
+    continueAt(mark);
+  }
+
+  /** The undo stream must have exactly the events that were written before the mark. */
+  void continueAt(Mark mark) {
     writes = mark.writes;
     buffer = mark.buffer;
     lastEvent = mark.lastEvent;

@@ -75,8 +75,7 @@ public final class LoggedDdl {
     for (UndoSegments.Loser found : unfinished) {
       if (transactions.undoLog().forward(found.start(), false).kind()
           == UndoLayout.KIND_DDL_EVENT) {
-        transactions.end(found.trxId(), new UndoLease(found), false);
-        transactions.rowLocks().releaseAll(transactions.rowLocks().writer(found.trxId()));
+        transactions.endRecovered(found, false);
       } else {
         others.add(found);
       }

@@ -63,28 +63,4 @@ record PrepareRecord(
     }
     return names;
   }
-
-  static byte[] encodeLocks(List<KeyRangeLock> locks) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      for (KeyRangeLock lock : locks) {
-        lock.writeTo(out);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toByteArray();
-  }
-
-  static List<KeyRangeLock> decodeLocks(byte[] body) {
-    List<KeyRangeLock> locks = new ArrayList<>();
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
-      while (in.available() > 0) {
-        locks.add(KeyRangeLock.readFrom(in));
-      }
-    } catch (IOException e) {
-      throw new EngineException.Corruption("malformed LOCKS undo record: " + e);
-    }
-    return locks;
-  }
 }

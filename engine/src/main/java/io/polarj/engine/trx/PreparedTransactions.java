@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PreparedTransactions implements XaBranches {
   private static final Logger LOG = LoggerFactory.getLogger(PreparedTransactions.class);
-  private static final int LOCKS_PER_RECORD = 100;
 
   /** {@code position} locates the PREPARE record. */
   private record Branch(EngineTransaction transaction, long position) {}
@@ -83,25 +82,7 @@ public final class PreparedTransactions implements XaBranches {
 
   private long writeRecords(Xid xid, EngineTransaction transaction) {
     UndoSegment segment = transaction.detach();
-    List<KeyRangeLock> batch = new ArrayList<>();
-    Runnable flush =
-        () -> {
-          transactions.awaitSpace();
-          undo.append(
-              segment, UndoLayout.KIND_LOCKS, transaction.id(), PrepareRecord.encodeLocks(batch));
-          batch.clear();
-        };
-    transaction
-        .keyRangeLocks()
-        .export(lock -> {
-          batch.add(lock);
-          if (batch.size() == LOCKS_PER_RECORD) {
-            flush.run();
-          }
-        });
-    if (!batch.isEmpty()) {
-      flush.run();
-    }
+    new StoredLocks(transactions, transaction).write(segment, transaction.id(), true);
     MetadataTickets tables = transaction.lockOwner().metadata();
     PrepareRecord record =
         new PrepareRecord(
@@ -219,19 +200,7 @@ public final class PreparedTransactions implements XaBranches {
     transaction.resume(found);
     record.read().forEach(name -> transaction.lockMetadata(name, MetadataMode.SHARED_READ));
     record.written().forEach(name -> transaction.lockMetadata(name, MetadataMode.SHARED_WRITE));
-    KeyRangeLocks locks = transaction.keyRangeLocks();
-    for (UndoLog.Entry entry = undo.backward(last.position(), found.start());
-        entry != null && entry.kind() == UndoLayout.KIND_LOCKS;
-        entry = undo.backward(entry.position(), found.start())) {
-      PrepareRecord.decodeLocks(entry.body())
-          .forEach(lock -> {
-            LockedIndex index = indexes.apply(lock);
-            if (!index.def().primary()) {
-              transaction.deferral().observeEntries(lock.tableId());
-            }
-            locks.restore(index, lock);
-          });
-    }
+    new StoredLocks(transactions, transaction).restore(found.start(), last.position(), indexes);
     reserve(record.xid());
     prepared.put(record.xid(), new Branch(transaction, last.position()));
     LOG.warn(

@@ -71,7 +71,7 @@ public final class ReplayedUndo {
   private void appended(ByteBuffer in, int from, int to, long firstPosition) {
     for (int at = from; at < to; at += in.getShort(at)) {
       int kind = in.get(at + UndoLayout.RECORD_KIND);
-      if (kind >= UndoLayout.KIND_EVENTS) {
+      if (kind >= UndoLayout.KIND_SUSPEND) {
         continue;
       }
       long writer = in.getLong(at + UndoLayout.RECORD_TRX);

@@ -32,6 +32,19 @@ final class RollbackClaim {
     longestValueBytes = longest;
   }
 
+  record Needs(long freedBytes, long longestValueBytes) {}
+
+  Needs needs() {
+    return new Needs(freedBytes, longestValueBytes);
+  }
+
+  /** Repeats the claim from an earlier primary. Throws {@code NoSpace}. */
+  void renew(SpaceReserve reserve, Needs needs) {
+    freedBytes = needs.freedBytes;
+    longestValueBytes = needs.longestValueBytes;
+    add(reserve, 0, 0);
+  }
+
   void release(SpaceReserve reserve) {
     if (claimedBytes > 0) {
       reserve.unclaim(claimedBytes);

@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.platform.Invariant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -254,6 +255,21 @@ public final class TransactionTable {
     State state = state();
     return new ReadView(
         newestEnd, state.nextId, state.activeIds.stream().mapToLong(Long::longValue).toArray());
+  }
+
+  /** The view of an open snapshot. */
+  ReadView viewOf(long snapshot) {
+    Window w = window;
+    ReadView view = snapshot < w.base.lsn() ? w.older.floor(snapshot) : w.viewAt(snapshot);
+    Invariant.check(view.lsn() == snapshot, "TransactionTable", "an open snapshot has no view");
+    return view;
+  }
+
+  /** Learns the view of an open snapshot from an earlier primary, before purge has started. */
+  void learnSnapshot(ReadView view, Snapshots snapshots) {
+    synchronized (pruning) {
+      rebase(window.base, window.older.update(List.of(view), snapshots.openLsns(), 0));
+    }
   }
 
   /** Learns the view of the purge horizon, which may precede this table's first LSN. */

@@ -433,6 +433,12 @@ public final class Transactions {
     end(trxId, lease, true);
   }
 
+  /** Ends a transaction that recovery has found, and that needs no undoing. */
+  void endRecovered(UndoSegments.Loser found, boolean rolledBack) {
+    end(found.trxId(), new UndoLease(found), rolledBack);
+    rowLocks.releaseAll(rowLocks.writer(found.trxId()));
+  }
+
   /** Queues a loser transaction for rollback in the background. */
   public void rollBackLater(UndoSegments.Loser loser) {
     UndoLease lease = new UndoLease(loser);

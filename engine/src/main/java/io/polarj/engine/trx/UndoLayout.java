@@ -20,9 +20,10 @@ import io.polarj.engine.page.PageLayout;
  *   kind 1..4: a row change, see UndoRecord; with flag 1 the body is in a chain and the
  *     record holds {u32 bytes, u32 first page}. Purge frees the chain from its first page,
  *     so a chain that ends early (0xffffffff: no page) has been purged
+ *   kind 8:    the state of another, suspended transaction, see SuspendRecord
  *   kind 9:    row events for the binary log, see EventRecord; 10 once they are undone
  *   kind 11:   the event of committed DDL, see LoggedDdl; 10 until the dictionary has changed
- *   kind 12:   explicit row locks of a prepared transaction, see PrepareRecord
+ *   kind 12:   explicit row locks of a prepared or suspended transaction, see StoredLocks
  *   kind 13:   the transaction is prepared, see PrepareRecord; 14 once its rollback has begun
  *   kind 15:   end of the transaction {u8 flags: 1 rolled back, 2 something was undone; u64 LSN},
  *     followed by u64 epoch microseconds while the flashback window is on
@@ -45,6 +46,7 @@ final class UndoLayout {
   static final int RECORD_BODY = 12;
   static final int FRAME = 14;
   static final int FLAG_LONG = 1;
+  static final int KIND_SUSPEND = 8;
   static final int KIND_EVENTS = 9;
   static final int KIND_INACTIVE_EVENTS = 10;
   static final int KIND_DDL_EVENT = 11;

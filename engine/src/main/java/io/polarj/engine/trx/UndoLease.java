@@ -1,5 +1,7 @@
 package io.polarj.engine.trx;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -34,6 +36,22 @@ final class UndoLease {
     firstEvent = start;
     longestRow = Integer.MAX_VALUE; // Unknown.
     rollbackProgress = new RollbackProgress(found);
+  }
+
+  /** What a transaction needs in order to keep writing, beyond what recovery finds. */
+  record State(long start, long firstEvent, int longestRow, boolean undone, List<Integer> laterPages) {}
+
+  UndoLease(UndoSegments.Loser found, State state) {
+    this(found.segment(), state.start, found.records());
+    firstEvent = state.firstEvent;
+    longestRow = state.longestRow;
+    undone = state.undone;
+    state.laterPages.forEach(page -> laterPages.put(page, laterPages.size() + 1));
+  }
+
+  State state() {
+    return new State(start, firstEvent, longestRow, undone,
+        laterPages.keySet().stream().sorted(Comparator.comparing(laterPages::get)).toList());
   }
 
   /** Null unless recovery found the transaction. */

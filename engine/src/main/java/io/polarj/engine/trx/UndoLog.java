@@ -242,7 +242,7 @@ public final class UndoLog {
     }
 
     boolean isRowChange() {
-      return kind < UndoLayout.KIND_EVENTS || kind > UndoLayout.KIND_END;
+      return kind < UndoLayout.KIND_SUSPEND || kind > UndoLayout.KIND_END;
     }
 
     /** The row change, or null for another kind of record or a purged body. */
