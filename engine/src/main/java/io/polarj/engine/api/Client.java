@@ -31,6 +31,10 @@ public interface Client {
     return Long.MAX_VALUE;
   }
 
+  /** Reports the start and the end of each wait for a row or metadata lock, on its thread. */
+  @Internal
+  default void waitsForLock(boolean waits) {}
+
   /** Reports the duration of a wait, on the thread that waited. */
   default void waitedForRowLock(long nanos) {}
 

@@ -98,6 +98,13 @@ public final class LockOwner {
     client = session;
   }
 
+  void waitsForLock(boolean waits) {
+    Client session = client;
+    if (session != null) {
+      session.waitsForLock(waits);
+    }
+  }
+
   void waitedForRowLock(long nanos) {
     Client session = client;
     if (session != null) {

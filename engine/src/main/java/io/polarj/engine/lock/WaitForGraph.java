@@ -43,8 +43,10 @@ public final class WaitForGraph {
     try {
       breakCycles(wait);
       waits.add(wait);
+      owner.waitsForLock(true);
       park(wait, System.nanoTime() + timeoutNanos);
     } finally {
+      owner.waitsForLock(false);
       waits.remove(wait);
       owner.endWait();
       owner.currentWait = null;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenTransaction {
   private @Nullable Leg holder;
   private boolean detached;
+  private long suspension;
 
   @Nullable Leg holder() {
     return holder;
@@ -25,6 +26,28 @@ final class OpenTransaction {
 
   boolean heldBeside(Leg leg) {
     return holder != null && holder != leg;
+  }
+
+  /** The token with which the next primary can resume the transaction, or 0. */
+  long suspension() {
+    return suspension;
+  }
+
+  void suspended(long token) {
+    suspension = token;
+  }
+
+  /**
+   * A node has accepted the session. A primary's answer spends the token before any command runs,
+   * so a transaction never resumes from an outdated state.
+   */
+  void opened(Leg leg, boolean resumed) {
+    if (leg.home()) {
+      suspension = 0;
+      if (resumed) {
+        reported(leg, true);
+      }
+    }
   }
 
   /** A node has run a command. */

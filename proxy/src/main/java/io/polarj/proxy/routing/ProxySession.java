@@ -138,6 +138,7 @@ public final class ProxySession {
         link.send(Signal.SIDE_EFFECT);
       }
       case Signal.OUTCOME_UNKNOWN -> failUnknown("the primary");
+      case LinkFrame.Suspended(long token) -> transaction.suspended(token);
       case Report report -> reported(leg, report);
       case Signal.WANT_PACKET -> packetWanted = true;
       case Signal.START_TLS -> io.startTls();
@@ -421,7 +422,8 @@ public final class ProxySession {
                 ? output.greeter().begin(backend, connectionId, clock.nanoTime())
                 : leg.state.catchUp(),
             true,
-            client.sessionKey()));
+            client.sessionKey(),
+ transaction.suspension()));
     return leg;
   }
 
@@ -434,6 +436,7 @@ public final class ProxySession {
     if (!leg.ready && status != null) {
       leg.ready = true; // The node only confirms the state that it was sent.
       failedBulkyOpens = 0;
+      transaction.opened(leg, report.status().holdsNode());
       return;
     }
     leg.state.report(report.changes());
@@ -471,6 +474,7 @@ public final class ProxySession {
     if (leg.home()) {
       primaryWithholds = false;
     }
+    transaction.detachFrom(leg);
     release(leg, true);
   }
 

@@ -324,4 +324,9 @@ final class StandbyRequests implements StandbyEndpoint {
         .orElseThrow(
             () -> new IOException("this cluster is a standby whose base copy is not complete"));
   }
+
+  /** Whether this term ends because the cluster becomes, or ceases to be, a standby. */
+  boolean changesRole() {
+    return changing.get();
+  }
 }

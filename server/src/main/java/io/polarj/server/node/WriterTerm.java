@@ -151,13 +151,16 @@ final class WriterTerm {
     serving = false;
     events.close();
     boolean applierEnded = stopFollowing(drain ? APPLIER_STOP_LIMIT : Duration.ZERO);
-    boolean idle =
-        drain
-            && server.drain(context.node().settings().get(FailoverKeys.DRAIN_TIMEOUT))
-            && applierEnded;
+    boolean idle = drain && drainClients() && applierEnded;
     server.disconnect();
     stopWaitingForStorage();
     service.halt(idle);
+  }
+
+  /** A cluster that becomes a standby has no primary that could continue a transaction. */
+  private boolean drainClients() {
+    Duration limit = context.node().settings().get(FailoverKeys.DRAIN_TIMEOUT);
+    return service.standbyRequests().changesRole() ? server.drain(limit) : server.handOver(limit);
   }
 
   private boolean stopFollowing(Duration limit) {

@@ -44,6 +44,9 @@ public final class MySqlServer implements AutoCloseable {
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(10);
   private static final Duration WORK_POLL = Duration.ofMillis(5);
 
+  /** Sessions get this long to suspend their transactions, even after the drain's limit. */
+  private static final Duration SUSPEND_LIMIT = Duration.ofSeconds(1);
+
   private final ServerContext context;
   private final boolean epoll = Epoll.isAvailable();
   private final IoHandlerFactory ioHandlers =
@@ -174,8 +177,27 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   /**
-   * Waits for the statements and transactions that are open now, and ends the connections of those
-   * that outlast the limit. All clients are served meanwhile. Before a {@link #drain}, this keeps a
+   * Like {@link #drain}, but proxied sessions take their transactions to the next primary. They
+   * leave last, because work that cannot move may need their locks.
+   */
+  public boolean handOver(Duration limit) {
+    long start = System.nanoTime();
+    refuseNewClients();
+    clients().keySet().forEach(ServedConnection::drain);
+    while (!clients().keySet().stream().allMatch(ServedConnection::movable)
+        && System.nanoTime() - start < limit.toNanos()) {
+      LockSupport.parkNanos(WORK_POLL.toNanos());
+    }
+    Map<ServedConnection, End> proxied = clients();
+    proxied.keySet().removeIf(client -> !client.proxied());
+    proxied.keySet().forEach(ServedConnection::handOver);
+    awaitEnd(proxied.values(), SUSPEND_LIMIT);
+    return awaitEnd(clients().values(), limit.minusNanos(System.nanoTime() - start));
+  }
+
+  /**
+   * Waits for the open statements and transactions that cannot move, and ends the connections of those
+   * that outlast the limit. All clients are served meanwhile. Before a {@link #handOver}, this keeps a
    * long transaction from pausing the other clients.
    */
   public void finishOpenWork(Duration limit) {
@@ -185,7 +207,7 @@ public final class MySqlServer implements AutoCloseable {
     while (true) {
       open.keySet()
           .removeIf(connection ->
-              open.get(connection).getAsBoolean() || !connections.containsKey(connection));
+              open.get(connection).getAsBoolean() || connection.blockedButMovable() || !connections.containsKey(connection));
       if (open.isEmpty() || System.nanoTime() - start >= limit.toNanos()) {
         break;
       }

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks whether a connection is inside a command or a transaction. The connection's thread reports
+ * Tracks whether a connection is inside a command, or a transaction that cannot move. The connection's thread reports
  * the boundaries, and any thread may watch them.
  */
 public final class OpenWork {

@@ -250,7 +250,7 @@ public final class CurrentStatement {
     if (hasDeadline && clock.nanoTime() - deadlineNanos > 0) {
       throw SqlError.QUERY_TIMEOUT.with();
     }
-    if (statementKilled || connectionKilled) {
+    if (killed()) {
       throw SqlError.QUERY_INTERRUPTED.with();
     }
   }
@@ -261,6 +261,10 @@ public final class CurrentStatement {
     return verdict != null && error.error() == SqlError.QUERY_INTERRUPTED
         ? SqlError.HEAP_FULL.with(verdict.text())
         : error;
+  }
+
+  boolean killed() {
+    return statementKilled || connectionKilled;
   }
 
   void kill(boolean connection) {

@@ -49,6 +49,7 @@ public final class SessionPlacement implements PrimaryRouting {
   }
 
   private final Session session;
+  private final StatementRestart restart;
   private Mode mode = Mode.DIRECT;
   private boolean startedInTransaction;
   private boolean declinesReports;
@@ -58,6 +59,11 @@ public final class SessionPlacement implements PrimaryRouting {
 
   SessionPlacement(Session session) {
     this.session = session;
+    restart = new StatementRestart(session);
+  }
+
+  public StatementRestart restart() {
+    return restart;
   }
 
   public void mode(Mode value) {
@@ -109,11 +115,13 @@ public final class SessionPlacement implements PrimaryRouting {
    */
   public void beforeSideEffect() {
     requirePrimary();
+    restart.possible(false);
     effects.beforeSideEffect();
   }
 
   /** {@code point} refers to the innermost statement. */
   void beforeCommit(Transaction transaction, CommitPoint point) {
+    restart.possible(false);
     effects.beforeCommit(transaction, session.inStoredProgram() ? CommitPoint.MIDDLE : point);
   }
 
@@ -121,14 +129,21 @@ public final class SessionPlacement implements PrimaryRouting {
    * Whether a rollback would end all that ties the session to this node, and change no other state.
    */
   public boolean holdsOnlyTransaction() {
+    return rollbackReleasesNode() && session.temporaryTables().undo().savepoint() == 0;
+  }
+
+  /** Whether an ordinary transaction is all that ties the session to this node. */
+  public boolean rollbackReleasesNode() {
     return session.transactions().open()
         && session.transactions().xaState() == XaState.NONE
-        && !session.locks().any()
-        && session.temporaryTables().undo().savepoint() == 0;
+        && !session.locks().any();
   }
 
   void statementStarted() {
     startedInTransaction = mode != Mode.DIRECT && holdsNode();
+    if (session.inStoredProgram()) {
+      restart.possible(false); // A failed CALL keeps the effects of its earlier statements.
+    }
   }
 
   /** Whether a transaction or a table lock ties the session to this node. */
@@ -202,13 +217,14 @@ public final class SessionPlacement implements PrimaryRouting {
 
   /** Called while GET_LOCK waits for a lock that has moved to the next primary. */
   void waitsForMovedLock() {
-    if (mode == Mode.HOME && !startedInTransaction && !session.programs().running()) {
+    if (restart.due() || (mode == Mode.HOME && !startedInTransaction && !session.programs().running())) {
       throw new Redirect(Redirect.Reason.UNAVAILABLE);
     }
   }
 
   /** Returns the error to report for a failed statement, or redirects the statement. */
   public SqlException translate(SqlException error) {
+    restart.redirectIfCause(error);
     effects.failed(error);
     if (!repeatable()) {
       return error;

@@ -1,5 +1,6 @@
 package io.polarj.sql.session;
 
+import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
@@ -245,6 +246,46 @@ public final class SessionTransaction {
     lost = true;
   }
 
+  /** Whether the open transaction only stands in for a lost one. */
+  public boolean lost() {
+    return lost;
+  }
+
+  /** Whether the open transaction can continue on the next primary. */
+  public boolean canSuspend(Suspensions suspensions) {
+    return !lost && placement.holdsOnlyTransaction() && suspensions.canSuspend(current, savepoints.size());
+  }
+
+  /** Gives up a transaction that {@link #canSuspend}, and returns the token that claims it. */
+  public long suspend(Suspensions suspensions, long sessionKey) {
+    StateWriter out = new StateWriter().flag(explicit).flag(used).flag(withSnapshot);
+    out.variables(characteristics, List.of(Variables.TRANSACTION_ISOLATION, Variables.TRANSACTION_READ_ONLY));
+    activity.write(out);
+    savepoints.forEach(named -> out.text(named.name()));
+    List<Savepoint> points = savepoints.stream().map(Named::savepoint).toList();
+    long token = suspensions.suspend(sessionKey, new Suspensions.Carried(current, points, out.toBytes()));
+    forget();
+    return token;
+  }
+
+  /** Continues a claimed transaction in a new session. Rolls it back before it throws. */
+  public void resume(Suspensions.Carried carried) {
+    current = carried.transaction();
+    current.client(client);
+    try {
+      StateReader in = new StateReader(carried.sessionState());
+      explicit = in.flag();
+      used = in.flag();
+      withSnapshot = in.flag();
+      characteristics = in.variables();
+      activity.restore(in);
+      carried.savepoints().forEach(point -> addSavepoint(in.text(), point));
+    } catch (RuntimeException e) {
+      rollback();
+      throw e;
+    }
+  }
+
   private void requireNotLost() {
     if (lost) {
       if (current.active()) {
@@ -479,6 +520,10 @@ public final class SessionTransaction {
     boolean usedBefore = used;
     Savepoint point = require().savepoint();
     used = usedBefore;
+    addSavepoint(name, point);
+  }
+
+  private void addSavepoint(String name, Savepoint point) {
     Allocation size = memory.allocate(SAVEPOINT_BYTES + HeapSize.of(name) + point.retainedBytes());
     int replaced = find(name);
     if (replaced >= 0) {

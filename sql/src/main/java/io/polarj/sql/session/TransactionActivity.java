@@ -79,6 +79,23 @@ public final class TransactionActivity {
     }
   }
 
+  void write(StateWriter out) {
+    out.constant(isolation).flag(readOnly != null).flag(Boolean.TRUE.equals(readOnly));
+    out.flag(withSnapshot).integer(events.size());
+    events.forEach(out::constant);
+  }
+
+  void restore(StateReader in) {
+    isolation = in.constant(Isolation.class);
+    boolean modeChosen = in.flag();
+    boolean mode = in.flag();
+    readOnly = modeChosen ? mode : null;
+    withSnapshot = in.flag();
+    for (int left = in.integer(); left > 0; left--) {
+      events.add(in.constant(Event.class));
+    }
+  }
+
   void ended() {
     isolation = null;
     readOnly = null;

@@ -52,6 +52,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int POSITION = 9;
   private static final int COMMAND_WITH_POSITION = 10;
   private static final int LAST_DATA = 11;
+  private static final int SUSPENDED = 12;
 
   /** The flags of a command. */
   private static final int ASIDE = 1;
@@ -92,8 +93,9 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(open.connectionId());
         writeBytes(out, open.client().getAddress());
         writeChanges(out.writeBoolean(open.tls()), open.state());
-        out.writeBoolean(open.compression()).writeLong(open.sessionKey());
+        out.writeBoolean(open.compression()).writeLong(open.sessionKey()).writeLong(open.suspension());
       }
+      case LinkFrame.Suspended(long token) -> out.writeByte(SUSPENDED).writeLong(token);
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
         if (command.latestCommit().equals(Position.NONE)) {
@@ -182,7 +184,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > LAST_DATA) {
+    if (length < 1 || type < OPEN || type > SUSPENDED) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -197,6 +199,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static LinkFrame read(int type, ByteBuf in) throws UnknownHostException {
     return switch (type) {
       case OPEN -> readOpen(in);
+      case SUSPENDED -> new LinkFrame.Suspended(in.readLong());
       case CANCEL -> new Cancel(in.readLong());
       case POSITION -> readPosition(in);
       case COMMAND, COMMAND_WITH_POSITION -> {
@@ -281,7 +284,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
         in.readBoolean(),
         readChanges(in),
         in.isReadable() && in.readBoolean(),
-        in.isReadable() ? in.readLong() : 0);
+        in.isReadable() ? in.readLong() : 0,
+ in.isReadable() ? in.readLong() : 0);
   }
 
   private static List<StateChange> readChanges(ByteBuf in) {

@@ -92,7 +92,7 @@ public sealed interface LinkFrame {
    * The first frame of a session's link. {@code tls}: whether the proxy offers TLS to clients.
    * {@code compression}: whether it knows {@link StartCompression}, which that of release 0.2 does
    * not. {@code sessionKey}: identifies the session among those of all proxies; 0 from a proxy of
-   * release 0.5.
+   * release 0.5. {@code suspension}: the token of a {@link Suspended} transaction to claim, or 0.
    */
   record Open(
       Purpose purpose,
@@ -101,8 +101,15 @@ public sealed interface LinkFrame {
       boolean tls,
       List<StateChange> state,
       boolean compression,
-      long sessionKey)
+      long sessionKey,
+      long suspension)
       implements LinkFrame {}
+
+  /**
+   * Precedes {@link Outcome#LEAVING} inside a transaction. The token is 0 if that is lost. The next
+   * primary confirms a claim with {@link Status#holdsNode}.
+   */
+  record Suspended(long token) implements LinkFrame {}
 
   /**
    * The client compresses from now on, and expects that of all bytes after the next {@link Data}.

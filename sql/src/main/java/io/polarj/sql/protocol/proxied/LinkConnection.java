@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.sql.session.StatementRestart;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Transaction;
@@ -52,6 +53,7 @@ final class LinkConnection implements ServedConnection {
   private final Session session;
   private final OpenWork work = new OpenWork();
   private final SessionPlacement placement;
+  private final StatementRestart restart;
   private final SessionState state;
   private final LinkPackets packets;
   private CommandPhase commands;
@@ -75,6 +77,7 @@ final class LinkConnection implements ServedConnection {
     client = new ClientSession(server, open.connectionId(), server.services().engine().readOnly());
     session = client.session();
     placement = session.placement();
+    restart = placement.restart();
     placement.mode(open.purpose() == Purpose.OFFLOAD ? Mode.OFFLOADED : Mode.HOME);
     state = new SessionState(session);
     packets = new LinkPackets(io, open, session);
@@ -97,7 +100,9 @@ final class LinkConnection implements ServedConnection {
   }
 
   boolean mustLeave() {
-    return draining && !placement.holdsNode();
+    return draining
+        && (!placement.holdsNode()
+            || (restart.requested() && reportsInTransaction && placement.rollbackReleasesNode()));
   }
 
   void shutDown() {
@@ -137,7 +142,7 @@ final class LinkConnection implements ServedConnection {
       case LinkFrame.Command command -> {
         work.open(true);
         execute(command);
-        work.open(placement.holdsNode());
+        awaitsCommand();
         if (commands.dumpRequested()) {
           commands.dump(() -> draining);
           packets.send(Signal.CLOSE);
@@ -157,6 +162,27 @@ final class LinkConnection implements ServedConnection {
       client.endsInOrder();
     }
     return !commands.ended();
+  }
+
+  /** A transaction that can move is no work for which a switchover must wait. */
+  private void awaitsCommand() {
+    restart.possible(canMove());
+    work.open(placement.holdsNode() && !restart.possible());
+  }
+
+  private boolean canMove() {
+    return transfer().filter(TransactionTransfer::lossless).isPresent();
+  }
+
+  /** The proxy's copy of the state must suffice to undo the statement. */
+  private void statementBegins() {
+    restart.possible(aside == null && !state.withholds() && canMove());
+  }
+
+  private Optional<TransactionTransfer> transfer() {
+    return receipts()
+        .flatMap(_ -> server.services().engine().suspensions())
+        .map(suspensions -> new TransactionTransfer(session, suspensions, open.sessionKey()));
   }
 
   private Handshake handshake() {
@@ -189,7 +215,10 @@ final class LinkConnection implements ServedConnection {
       LOG.warn("connection {} cannot move here: {}", session.connectionId(), e.getMessage());
       return false;
     }
+    transfer().ifPresent(transfer -> transfer.resume(open.suspension()));
+    reportsInTransaction = placement.holdsNode();
     report(Outcome.DONE);
+    awaitsCommand();
     return true;
   }
 
@@ -201,6 +230,7 @@ final class LinkConnection implements ServedConnection {
     try {
       prepareFor(command);
       attempt = beginAttempt(command.ticket());
+      statementBegins();
       session.consistency().latestCommit(command.latestCommit().inLog());
       commands.answer(packets.unwrap(command).retained());
     } catch (Redirect redirect) {
@@ -349,10 +379,13 @@ final class LinkConnection implements ServedConnection {
     placement.declineReports(false); // Only the first statement is known to be a query.
     if (placement.offloaded() || aside != null || !placement.holdsNode()) {
       state.checkpoint(false);
+    } else if (receipts().isPresent()) {
+      state.checkpointCommitted();
     }
     if (aside != null || placement.restricted()) {
       throw new Redirect(Redirect.Reason.REROUTE);
     }
+    statementBegins();
   }
 
   private Outcome abandon(Redirect redirect) {
@@ -407,6 +440,10 @@ final class LinkConnection implements ServedConnection {
 
   /** Hands the session to the proxy. Closing first could discard the report in transit. */
   private void leave() throws PacketChannel.Closed {
+    if (placement.holdsNode()) {
+      io.write(new LinkFrame.Suspended(transfer().orElseThrow().suspend()));
+      state.checkpoint(true);
+    }
     state.stopWithholding();
     if (!placement.offloaded()) {
       server.services().sessions().userLocks().move(session.connectionId());
@@ -444,6 +481,22 @@ final class LinkConnection implements ServedConnection {
   @Override
   public void drain() {
     draining = true;
+    io.wakeUp();
+  }
+
+  @Override
+  public boolean movable() {
+    return restart.possible();
+  }
+
+  @Override
+  public boolean blockedButMovable() {
+    return restart.immediate();
+  }
+
+  @Override
+  public void handOver() {
+    restart.request();
     io.wakeUp();
   }
 

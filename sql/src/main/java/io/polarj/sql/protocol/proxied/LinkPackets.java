@@ -1,5 +1,6 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.sql.session.StatementRestart;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.protocol.link.LinkFrame;
@@ -28,6 +29,7 @@ final class LinkPackets implements PacketChannel {
   private final boolean marksLastData;
   private final SessionStatistics statistics;
   private final PacketWriter writer;
+  private final StatementRestart restart;
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private ClientTls established = ClientTls.NONE;
   private boolean reporting;
@@ -38,6 +40,7 @@ final class LinkPackets implements PacketChannel {
     this.marksLastData = open.sessionKey() != 0;
     this.compression = open.compression();
     this.statistics = session.statistics();
+    this.restart = session.placement().restart();
     writer =
         new PacketWriter(
             io.allocator(),
@@ -50,6 +53,9 @@ final class LinkPackets implements PacketChannel {
   }
 
   private void writeData(ByteBuf bytes) {
+    if (!reporting) {
+      restart.possible(false);
+    }
     try {
       while (bytes.isReadable()) {
         int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
