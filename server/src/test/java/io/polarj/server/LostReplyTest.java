@@ -2,6 +2,8 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.platform.FormatLevel;
@@ -42,6 +44,7 @@ final class LostReplyTest {
     try (SqlSession session = node.open("mariadb")) {
       session.run(
           "CREATE TABLE t (id INT PRIMARY KEY AUTO_INCREMENT, v TINYINT)",
+          "CREATE FUNCTION logged() RETURNS INT BEGIN " + INSERT + "; RETURN @n := @n + 1; END",
           "CREATE PROCEDURE twice() BEGIN INSERT INTO t (v) VALUES (2); " + INSERT + "; END");
     }
     return node;
@@ -67,6 +70,67 @@ final class LostReplyTest {
             LostReplyTest::implicitCommit,
             LostReplyTest::batch,
             LostReplyTest::pooledTransaction));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mariadb, CRASH", "mysql, BROKEN_LINK"})
+  @Tag("nightly")
+  void eachQueryHasAKnownOutcome(String driver, Fault fault) throws Exception {
+    Set<Integer> errors = new HashSet<>();
+    loseEachFrame(driver, fault,
+        List.of(
+            LostReplyTest::writingQuery,
+            session -> longQuery(session, errors),
+            session -> longQueryInTransaction(session, errors)));
+    assertThat(errors).containsExactlyInAnyOrder(1213, 1105);
+  }
+
+  @Test
+  void aQueryKeepsItsConnection() throws Exception {
+    eachQueryHasAKnownOutcome("mariadb", Fault.BROKEN_LINK);
+  }
+
+  private static int writingQuery(SqlSession session) {
+    assertThat(session.run("SELECT logged()")).isEqualTo("1");
+    assertThat(session.run("SELECT @n")).isEqualTo("1");
+    return 1;
+  }
+
+  /** The reply takes several frames, and its last row writes. */
+  private static int longQuery(SqlSession session, Set<Integer> errors) throws SQLException {
+    try (PreparedStatement query = session.connection().prepareStatement(
+        "WITH RECURSIVE s (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s WHERE i < 300)"
+            + " SELECT REPEAT('x', 1000), IF(i = ?, logged(), 0) FROM s")) {
+      query.setInt(1, 300);
+      int count = 0;
+      for (ResultSet rows = query.executeQuery(); rows.next(); ) {
+        count++;
+      }
+      assertThat(count).isEqualTo(300);
+      return 1;
+    } catch (SQLException e) {
+      errors.add(e.getErrorCode());
+      if (e.getErrorCode() == 1105) {
+        assertThat(e).hasMessageContaining("has committed");
+        return 1;
+      }
+      requireLostTransaction(e);
+      return 0;
+    }
+  }
+
+  /** Error 1213 ends the transaction, so a COMMIT after it succeeds without effect. */
+  private static int longQueryInTransaction(SqlSession session, Set<Integer> errors) throws SQLException {
+    session.run("BEGIN");
+    int rows = longQuery(session, errors);
+    try (Statement statement = session.connection().createStatement()) {
+      statement.execute("COMMIT");
+      return rows;
+    } catch (SQLException e) {
+      requireLostTransaction(e);
+      assertThat(rows).isOne();
+      return 0;
+    }
   }
 
   private void loseEachFrame(String driver, Fault fault, List<Operation> operations)

@@ -27,11 +27,11 @@ final class Attempts {
   }
 
   /** Returns the ticket for an attempt on the primary. */
-  Ticket begin(Legs.Leg home, boolean transactionLost) {
+  Ticket begin(Legs.Leg home, boolean transactionLost, boolean rowsSent) {
     sentAfter = home.acceptsTickets ? home.backend.receiptPosition() : Position.NONE;
     // A node that has since become a standby keeps no receipts, but understands the ticket.
-    return home.acceptsTickets || transactionLost || inDoubt()
-        ? new Ticket(number, lostAfter, transactionLost)
+    return home.acceptsTickets || transactionLost || rowsSent || inDoubt()
+        ? new Ticket(number, lostAfter, transactionLost, rowsSent)
         : Ticket.NONE;
   }
 

@@ -2,6 +2,7 @@ package io.polarj.proxy.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.polarj.sql.error.SqlError;
@@ -20,7 +21,7 @@ final class ClientOutput {
   private boolean greeted;
 
   /** The end of the running command's reply, until its report arrives. */
-  private @Nullable ByteBuf replyEnd;
+  private @Nullable Data replyEnd;
 
   ClientOutput(SessionIo io) {
     this.io = io;
@@ -41,11 +42,11 @@ final class ClientOutput {
     greeter.received(primary, packet, nowNanos);
   }
 
-  void relay(LinkFrame.Data data, @Nullable Request request) {
+  void relay(Data data, @Nullable Request request) {
     if (data.last()) {
-      replyEnd = data.bytes();
+      replyEnd = data;
     } else {
-      forward(data.bytes(), request);
+      forward(data, request);
     }
   }
 
@@ -58,17 +59,18 @@ final class ClientOutput {
 
   void discardReplyEnd() {
     if (replyEnd != null) {
-      replyEnd.release();
+      replyEnd.bytes().release();
       replyEnd = null;
     }
   }
 
-  private void forward(ByteBuf bytes, @Nullable Request request) {
+  private void forward(Data data, @Nullable Request request) {
     greeted = true;
     if (request != null) {
       request.answered = true;
+      request.rowSequence = data.rowSequence();
     }
-    io.sendToClient(bytes);
+    io.sendToClient(data.bytes());
   }
 
   /** Sends the error if the client is waiting for the start of a reply. */

@@ -334,14 +334,14 @@ public final class ProxySession {
     Position latestCommit = leg.strict ? request.latestCommit : null;
     send(
         leg,
-        request.packet,
+        request.nextAttempt(),
         transaction.heldBeside(leg),
         router.shouldDeclineReport(request, leg),
         request.restricted,
         leg.state.catchUp(),
         Objects.requireNonNullElse(latestCommit, Position.NONE),
         leg.home() && !request.restricted
-            ? request.attempts.begin(leg, transaction.detached())
+            ? request.attempts.begin(leg, transaction.detached(), request.betweenRows())
             : Ticket.NONE);
   }
 
@@ -381,7 +381,7 @@ public final class ProxySession {
   private Leg choose() {
     request.movableQuery = false;
     request.restricted = false;
-    if (request.primaryOnly || transaction.detached() || request.attempts.inDoubt()) {
+    if (request.primaryOnly || request.betweenRows() || transaction.detached() || request.attempts.inDoubt()) {
       return home();
     }
     if (transaction.holder() != null) {
@@ -546,7 +546,8 @@ public final class ProxySession {
     if (request == null) {
       return !output.greeted();
     }
-    if (request.answered) {
+    // The primary ends the rows with error 1213, which must also end the client's transaction.
+    if (request.answered && !(request.betweenRows() && ticketsKnown && !transaction.heldBeside(leg))) {
       return false;
     }
     // Inside a transaction, BEGIN commits.

@@ -3,6 +3,7 @@ package io.polarj.proxy.routing;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.link.LinkFrame.Position;
@@ -62,12 +63,25 @@ final class Request {
   /** Whether the client has received a part of the reply. */
   boolean answered;
 
+  /** See {@link Data#rowSequence}, for the latest part. */
+  int rowSequence = Data.NO_ROW;
+
   /** The primary's commit position, fetched after the command arrived; null until then. */
   Position latestCommit;
 
   Request(Packet packet, long number) {
     attempts = new Attempts(number);
     this.packet = packet;
+  }
+
+  /** Whether the client can take an error as the rest of the reply that it has begun to read. */
+  boolean betweenRows() {
+    return rowSequence != Data.NO_ROW;
+  }
+
+  /** The command, numbered so that its reply follows the packets that the client has. */
+  Packet nextAttempt() {
+    return betweenRows() ? new Packet(packet.payload(), rowSequence, packet.discard()) : packet;
   }
 
   /** A report tries all report replicas, but only one other. */

@@ -816,11 +816,11 @@ final class ProxySessionTest {
     promote("b", "c");
     promote("c", "a");
     assertThat(client.executed).containsExactly("a:BEGIN", "a:COMMIT", "b:COMMIT", "c:COMMIT");
-    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), true));
+    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), true, false));
     assertThat(client.received).isEmpty();
     client.running.report(Outcome.DONE, idleStatus);
     client.query("DELETE");
-    assertThat(lastTicket()).isEqualTo(new Ticket(3, Position.NONE, false));
+    assertThat(lastTicket()).isEqualTo(new Ticket(3, Position.NONE, false, false));
   }
 
   @Test
@@ -867,5 +867,23 @@ final class ProxySessionTest {
     client.query("DELETE");
     promote("b", "c");
     assertThat(lastTicket().lostAfter().lsn()).isEqualTo(99);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void thePrimaryEndsTheRowsOfALostReplicaUnlessOneIsIncomplete(boolean complete) {
+    connectWithReceipts();
+    Client.FakeLink replica = client.query("SELECT");
+    replica.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8), false, 7));
+    if (!complete) {
+      replica.receive(new LinkFrame.Data(Unpooled.copiedBuffer("r", UTF_8), false));
+    }
+    replica.breaks();
+    assertThat(client.closed).isEqualTo(!complete);
+    if (complete) {
+      assertThat(client.running.node).isEqualTo("a");
+      assertThat(lastTicket().rowsSent()).isTrue();
+      assertThat(((Command) client.running.frames.getLast()).sequence()).isEqualTo(7);
+    }
   }
 }

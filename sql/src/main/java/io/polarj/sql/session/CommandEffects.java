@@ -32,11 +32,14 @@ public interface CommandEffects {
   /** The client's statement has this result instead of rows. */
   default void succeeded(long affectedRows, long insertId, String info) {}
 
+  /** The client's statement has written the last of its rows. */
+  default void returnedRows() {}
+
   default void failed(SqlException error) {}
 
   /**
    * If an earlier attempt has committed the client's statement, reports its result and returns
-   * true.
+   * true. Throws if the client can no longer get that result.
    */
   default boolean replay(ResultSink sink) {
     return false;

@@ -291,11 +291,15 @@ public final class SessionTransaction {
       if (current.active()) {
         current.rollback();
       }
-      throw new SqlException(
+      throw lostError();
+    }
+  }
+
+  public static SqlException lostError() {
+      return new SqlException(
           SqlError.DEADLOCK,
           "The transaction was rolled back by a failover or a lost link to its node; try restarting"
               + " transaction");
-    }
   }
 
   /** The transaction, if it began WITH CONSISTENT SNAPSHOT and keeps that snapshot; else null. */

@@ -53,6 +53,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int COMMAND_WITH_POSITION = 10;
   private static final int LAST_DATA = 11;
   private static final int SUSPENDED = 12;
+  private static final int ROW_DATA = 13;
 
   /** The flags of a command. */
   private static final int ASIDE = 1;
@@ -121,6 +122,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeText(out, activity.sql());
         out.writeLong(activity.elapsedMillis());
       }
+      case Data data when data.rowSequence() != Data.NO_ROW -> out.writeByte(ROW_DATA).writeByte(data.rowSequence());
       case Data data -> out.writeByte(data.last() ? LAST_DATA : DATA);
       case LinkFrame.StartCompression(Compression chosen) ->
           out.writeByte(START_COMPRESSION)
@@ -144,7 +146,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
 
   private static void writeTicket(ByteBuf out, Ticket ticket) {
     writePosition(out.writeLong(ticket.number()), ticket.lostAfter());
-    out.writeBoolean(ticket.transactionLost());
+    out.writeBoolean(ticket.transactionLost()).writeBoolean(ticket.rowsSent());
   }
 
   private static void writePosition(ByteBuf out, Position position) {
@@ -184,7 +186,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > SUSPENDED) {
+    if (length < 1 || type < OPEN || type > ROW_DATA) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -210,7 +212,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         Ticket ticket =
             (flags & TICKET) == 0
                 ? Ticket.NONE
-                : new Ticket(in.readLong(), readPosition(in), in.readBoolean());
+                : new Ticket(in.readLong(), readPosition(in), in.readBoolean(), in.readBoolean());
         List<StateChange> changes = readChanges(in);
         yield new Command(
             in.retainedSlice(),
@@ -225,6 +227,10 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA, LAST_DATA -> new Data(in.retainedSlice(), type == LAST_DATA);
+      case ROW_DATA -> {
+        int sequence = in.readUnsignedByte();
+        yield new Data(in.retainedSlice(), false, sequence);
+      }
       case START_COMPRESSION ->
           new LinkFrame.StartCompression(
               new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));

@@ -75,9 +75,10 @@ public sealed interface LinkFrame {
    * @param number rises with each command of the client
    * @param lostAfter NONE, or a position before an attempt whose reply was lost
    * @param transactionLost whether the client still believes in a transaction that no node has
+   * @param rowsSent whether the client has rows of a lost attempt, so that only an error can follow
    */
-  record Ticket(long number, Position lostAfter, boolean transactionLost) {
-    public static final Ticket NONE = new Ticket(0, Position.NONE, false);
+  record Ticket(long number, Position lostAfter, boolean transactionLost, boolean rowsSent) {
+    public static final Ticket NONE = new Ticket(0, Position.NONE, false, false);
 
     public boolean present() {
       return number != 0;
@@ -159,8 +160,16 @@ public sealed interface LinkFrame {
   /**
    * Bytes for the client. The {@code last} ones wait for the {@link Report}, so that a client never
    * has a reply whose state changes the proxy lacks.
+   *
+   * @param rowSequence if the bytes end with a row that an error may follow, its packet's number
    */
-  record Data(ByteBuf bytes, boolean last) implements LinkFrame {}
+  record Data(ByteBuf bytes, boolean last, int rowSequence) implements LinkFrame {
+    public static final int NO_ROW = -1;
+
+    public Data(ByteBuf bytes, boolean last) {
+      this(bytes, last, NO_ROW);
+    }
+  }
 
   /**
    * The end of a command.

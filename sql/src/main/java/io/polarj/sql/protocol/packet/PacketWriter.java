@@ -42,6 +42,7 @@ public final class PacketWriter {
   private int sequence;
   private long handOvers;
   private boolean capturing;
+  private boolean betweenRows;
   private boolean countsBytes = true;
 
   /**
@@ -66,6 +67,15 @@ public final class PacketWriter {
   /** Sets the sequence number of the next packet. */
   public void sequence(int next) {
     sequence = next & 0xff;
+  }
+
+  /** Whether the packets so far end inside a result's rows, where an error may follow. */
+  public boolean betweenRows() {
+    return betweenRows;
+  }
+
+  public void betweenRows(boolean value) {
+    betweenRows = value;
   }
 
   public PacketWriter begin() {
@@ -126,6 +136,7 @@ public final class PacketWriter {
 
   /** Discards an unfinished packet after an error while writing its values. */
   public void abandon() {
+    betweenRows = false;
     if (packetStart >= 0) {
       buffer.writerIndex(packetStart);
       packetStart = -1;
@@ -165,12 +176,20 @@ public final class PacketWriter {
     return new Mark(handOvers, buffer.writerIndex(), sequence);
   }
 
+  /** A copy of the packets after the mark. Empty if some of them have been sent. */
+  public byte[] copySince(Mark mark) {
+    return mark.handOvers() == handOvers
+        ? ByteBufUtil.getBytes(buffer, mark.offset(), buffer.writerIndex() - mark.offset())
+        : new byte[0];
+  }
+
   /** Forgets the packets after the mark. Returns false if some of them have been sent. */
   public boolean rewind(Mark mark) {
     if (mark.handOvers() != handOvers) {
       return false;
     }
     buffer.writerIndex(mark.offset());
+    betweenRows = false;
     packetStart = -1;
     sequence = mark.sequence();
     return true;

@@ -1,5 +1,11 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.sql.context.Warnings;
+import io.polarj.sql.session.SessionTransaction;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Ok;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Rows;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Reply;
+import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
@@ -42,7 +48,8 @@ final class CommandAttempt implements CommandEffects {
   private final @Nullable Receipts receipts;
 
   private final PacketWriter.Mark replyStart;
-  private @Nullable Result result;
+  private @Nullable Ok ok;
+  private boolean returnedRows;
   private @Nullable Result toReplay;
   private boolean committed;
   private boolean committedEarlier;
@@ -94,19 +101,45 @@ final class CommandAttempt implements CommandEffects {
   @Override
   public boolean replay(ResultSink sink) {
     Result stored = toReplay;
+    if (stored == null && ticket.rowsSent()) {
+      session.transactions().complete(false, false);
+      throw recorded(SessionTransaction.lostError());
+    }
     if (stored == null) {
       return false;
     }
+    toReplay = null;
     state.redo(stored.changes());
     session.consistency().committed();
-    sink.ok(stored.affectedRows(), stored.insertId(), stored.info());
-    toReplay = null;
+    switch (stored.reply()) {
+      case Ok reply -> sink.ok(reply.affectedRows(), reply.insertId(), reply.info());
+      case Rows rows when rows.packets().length > 0 && sink instanceof ResultWriter writer ->
+          writer.replayRows(rows.packets(), rows.nextSequence());
+      case Rows _ -> {
+        returnedRows = true;
+        throw recorded(
+            SqlError.UNKNOWN.with(
+                "The query has committed the changes of its stored functions, but a failover has"
+                    + " lost its rows. Running it again would repeat those changes."));
+      }
+    }
     return true;
+  }
+
+  private SqlException recorded(SqlException error) {
+    session.warnings().clear();
+    session.warnings().add(Warnings.Entry.of(error));
+    return error;
   }
 
   @Override
   public void succeeded(long affectedRows, long insertId, String info) {
-    result = new Result(affectedRows, insertId, info, List.of());
+    ok = new Ok(affectedRows, insertId, info);
+  }
+
+  @Override
+  public void returnedRows() {
+    returnedRows = true;
   }
 
   @Override
@@ -119,18 +152,25 @@ final class CommandAttempt implements CommandEffects {
   }
 
   private ReceiptContent content(CommitPoint point) {
-    if (committed || sideEffect || !packets.writer().mark().equals(replyStart)) {
+    if (committed || sideEffect || !packets.firstStatement()) {
+      return Progress.PARTIAL;
+    }
+    PacketWriter writer = packets.writer();
+    if (returnedRows && point == CommitPoint.END) {
+      return withChanges(new Rows(writer.copySince(replyStart), writer.mark().sequence()));
+    }
+    if (!writer.mark().equals(replyStart)) {
       return Progress.PARTIAL;
     }
     return switch (point) {
       case START -> Progress.TRANSACTION_COMMITTED;
       case MIDDLE -> Progress.PARTIAL;
-      case END -> result == null ? Progress.PARTIAL : withChanges(result);
+      case END -> ok == null ? Progress.PARTIAL : withChanges(ok);
     };
   }
 
   /** A retry binds the parameters of its statement again, so that change needs no copy. */
-  private ReceiptContent withChanges(Result reply) {
+  private ReceiptContent withChanges(Reply reply) {
     state.checkpoint(false);
     List<StateChange> changes =
         state.peekChanges().stream()
@@ -138,7 +178,7 @@ final class CommandAttempt implements CommandEffects {
             .toList();
     return state.withholds()
         ? Progress.PARTIAL
-        : new Result(reply.affectedRows(), reply.insertId(), reply.info(), changes);
+        : new Result(reply, changes);
   }
 
   @Override
@@ -182,6 +222,6 @@ final class CommandAttempt implements CommandEffects {
 
   /** Whether the reply contradicts a receipt, as when a prepared statement's table is now gone. */
   boolean contradictsReceipt() {
-    return committedEarlier && result == null;
+    return committedEarlier && ok == null && !returnedRows;
   }
 }

@@ -363,6 +363,7 @@ final class LinkConnection implements ServedConnection {
       throw new PacketChannel.Closed("cannot restore the session: " + e.getMessage(), e);
     }
     mark = packets.writer().mark();
+    packets.firstStatement(true);
     placement.declineReports(command.declineReport());
     placement.restrict(command.restricted());
     if (command.aside()) {
@@ -376,6 +377,7 @@ final class LinkConnection implements ServedConnection {
   /** Makes the results so far final, so that only the remaining statements can be redirected. */
   private void betweenStatements() {
     mark = packets.writer().mark();
+    packets.firstStatement(false);
     placement.declineReports(false); // Only the first statement is known to be a query.
     if (placement.offloaded() || aside != null || !placement.holdsNode()) {
       state.checkpoint(false);

@@ -33,6 +33,7 @@ final class LinkPackets implements PacketChannel {
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private ClientTls established = ClientTls.NONE;
   private boolean reporting;
+  private boolean firstStatement;
 
   LinkPackets(LinkEnd io, LinkFrame.Open open, Session session) {
     this.io = io;
@@ -60,11 +61,28 @@ final class LinkPackets implements PacketChannel {
       while (bytes.isReadable()) {
         int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
         ByteBuf part = bytes.readSlice(length);
-        io.write(new LinkFrame.Data(part, reporting && !bytes.isReadable()));
+        boolean complete = !bytes.isReadable();
+        io.write(new LinkFrame.Data(part, reporting && complete, complete ? rowSequence() : LinkFrame.Data.NO_ROW));
       }
     } finally {
       bytes.release();
     }
+  }
+
+  /** An error in a later statement would imply that the session has kept the earlier ones. */
+  private int rowSequence() {
+    return marksLastData && firstStatement && writer.betweenRows()
+        ? (writer.mark().sequence() - 1) & 0xff
+        : LinkFrame.Data.NO_ROW;
+  }
+
+  /** Whether the packets answer the first statement of their command. */
+  boolean firstStatement() {
+    return firstStatement;
+  }
+
+  void firstStatement(boolean value) {
+    firstStatement = value;
   }
 
   /** Sends the gathered packets and then the frame, in one system call. */

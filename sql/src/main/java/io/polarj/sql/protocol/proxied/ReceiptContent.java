@@ -27,16 +27,25 @@ sealed interface ReceiptContent {
     }
   }
 
+  sealed interface Reply {}
+
+  record Ok(long affectedRows, long insertId, String info) implements Reply {}
+
+  /** The packets of a result set, apart from its end. None if they were too large to keep. */
+  record Rows(byte[] packets, int nextSequence) implements Reply {}
+
   /**
    * The command's first statement is complete, with this reply and these changes of its session.
    */
-  record Result(long affectedRows, long insertId, String info, List<StateChange> changes)
-      implements ReceiptContent {
-    /** A result that is too large becomes {@link Progress#PARTIAL}. */
+  record Result(Reply reply, List<StateChange> changes) implements ReceiptContent {
+    /** A result that is too large loses its rows, or else becomes {@link Progress#PARTIAL}. */
     @Override
     public byte[] encode() {
-      StateWriter out =
-          new StateWriter().number(affectedRows).number(insertId).bytes(info.getBytes(UTF_8));
+      StateWriter out = new StateWriter().flag(reply instanceof Rows);
+      switch (reply) {
+        case Ok ok -> out.number(ok.affectedRows()).number(ok.insertId()).bytes(ok.info().getBytes(UTF_8));
+        case Rows rows -> out.bytes(rows.packets()).integer(rows.nextSequence());
+      }
       long valueBytes = 0;
       for (StateChange change : changes) {
         valueBytes += change.value() == null ? 0 : change.value().length;
@@ -46,7 +55,12 @@ sealed interface ReceiptContent {
         out.integer(change.key().kind().ordinal()).text(change.key().name()).bytes(change.value());
       }
       byte[] bytes = out.toBytes();
-      return bytes.length > Receipts.MAX_CONTENT_BYTES ? Progress.PARTIAL.encode() : bytes;
+      if (bytes.length <= Receipts.MAX_CONTENT_BYTES) {
+        return bytes;
+      }
+      return reply instanceof Rows rows && rows.packets().length > 0
+          ? new Result(new Rows(new byte[0], 0), changes).encode()
+          : Progress.PARTIAL.encode();
     }
   }
 
@@ -58,10 +72,10 @@ sealed interface ReceiptContent {
     }
     StateReader in = new StateReader(bytes);
     List<StateChange> changes = new ArrayList<>();
-    Result result = new Result(in.number(), in.number(), new String(in.bytes(), UTF_8), changes);
+    Reply reply = in.flag() ? new Rows(in.bytes(), in.integer()) : new Ok(in.number(), in.number(), new String(in.bytes(), UTF_8));
     while (in.hasMore()) {
       changes.add(new StateChange(StateKey.Kind.values()[in.integer()].key(in.text()), in.bytes()));
     }
-    return result;
+    return new Result(reply, changes);
   }
 }

@@ -45,6 +45,7 @@ public final class ResultWriter implements ResultSink {
       reply.column(session, column);
     }
     reply.endOfDefinitions(session, additionalStatus);
+    reply.out().betweenRows(additionalStatus == 0);
   }
 
   @Override
@@ -56,13 +57,23 @@ public final class ResultWriter implements ResultSink {
   @Override
   public void end() {
     ended = true;
-    if (additionalStatus != 0) {
+    reply.out().betweenRows(false);
+    if (additionalStatus == 0) {
+      session.placement().effects().returnedRows();
+    } else {
       finish(additionalStatus);
       // On a replica, the proxy can repeat the CALL elsewhere only if nothing has been sent.
       if (!session.placement().offloaded()) {
         reply.out().send();
       }
     }
+  }
+
+  /** Takes the packets of the columns and rows from an earlier attempt of the same command. */
+  public void replayRows(byte[] packets, int nextSequence) {
+    reply.out().writeBytes(packets).sequence(nextSequence);
+    columns = List.of();
+    end();
   }
 
   @Override
