@@ -178,7 +178,8 @@ final class LocalLink implements SessionIo.Link {
               command.changes(),
               command.latestCommit(),
               command.ticket());
-      case LinkFrame.Data data -> new LinkFrame.Data(data.bytes().retainedSlice(), data.last(), data.rowSequence());
+      case LinkFrame.Data data ->
+          new LinkFrame.Data(data.bytes().retainedSlice(), data.last(), data.rowSequence());
       default -> frame;
     };
   }

@@ -8,8 +8,10 @@ import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableChange;
@@ -226,6 +228,65 @@ class StandbyTest {
     standby.promote();
     Accounts.run(
         standby.primary, t -> assertThat(Accounts.n(standby.primary, t, 1)).isEqualTo(BALANCE + 5));
+  }
+
+  @Test
+  void aReceiptCountsOnceASynchronousStandbyHasIt() throws Exception {
+    standby.settings = new ShippingSettings(2, standby.settings.address(), true, 1L << 30);
+    standby.follow(source);
+    standby.await(status -> status.mode() == CommitMode.SYNCHRONOUS);
+    standby.crash();
+    LogPosition before = receipts(source).position();
+    CompletableFuture<Void> commit =
+        CompletableFuture.runAsync(() -> commitWithReceipt(1), Thread::startVirtualThread);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> receipts(source).find(1, 1, before, () -> true))
+                .hasMessageContaining("synchronous standby"));
+
+    standby.follow(source);
+    commit.join();
+    assertThat(lookUp(source, 1, before)).isInstanceOf(Receipts.Receipt.class);
+    source.crash();
+    standby.promote();
+    assertThat(lookUp(standby, 1, before)).isInstanceOf(Receipts.Receipt.class);
+    assertThat(lookUp(standby, 2, before)).isEqualTo(Receipts.Missing.NOT_COMMITTED);
+  }
+
+  @Test
+  void aPromotedStandbyAnswersOnlyForItsOwnHistory() throws Exception {
+    LogPosition shared = receipts(source).position();
+    commitWithReceipt(1);
+    source.primary.kernel().flushAndCheckpoint(); // The copy has only the checkpoint's receipts.
+    standby.follow(source);
+    standby.readerAt(source.primary.bounds().durableCommitLsn());
+    standby.promote();
+    commitWithReceipt(2);
+    LogPosition cutOff = receipts(source).position();
+    while (receipts(standby).position().lsn() <= cutOff.lsn()) {
+      write(standby, 20);
+    }
+    assertThat(lookUp(standby, 1, shared)).isInstanceOf(Receipts.Receipt.class);
+    assertThat(lookUp(standby, 2, shared)).isEqualTo(Receipts.Missing.NOT_COMMITTED);
+    assertThat(lookUp(standby, 3, cutOff)).isEqualTo(Receipts.Missing.UNKNOWN);
+  }
+
+  private void commitWithReceipt(long session) {
+    Accounts.run(
+        source.primary,
+        t -> {
+          Accounts.add(source.primary, t, 1, 5);
+          receipts(source).attach(t, new Receipts.Receipt(session, 1, new byte[0]));
+        });
+  }
+
+  private static Receipts receipts(Site site) {
+    return site.primary.receipts().orElseThrow();
+  }
+
+  private static Receipts.Lookup lookUp(Site site, long session, LogPosition after) {
+    return receipts(site).find(session, 1, after, () -> false);
   }
 
   @Test

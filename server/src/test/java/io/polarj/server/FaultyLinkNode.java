@@ -1,5 +1,6 @@
 package io.polarj.server;
 
+import io.polarj.binlog.MysqlBinlogFormat;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,11 +11,15 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.ReferenceCountUtil;
 import io.polarj.engine.api.LogPosition;
+import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
+import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Listeners;
@@ -50,6 +55,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** A primary on local files behind a real proxy. Their link breaks at a chosen frame. */
@@ -76,6 +83,7 @@ final class FaultyLinkNode implements AutoCloseable {
           Set.of(),
           Locality.ONE_HOST);
   private final AtomicInteger framesBeforeFault = new AtomicInteger(-1);
+  private final AtomicLong engineNanos = new AtomicLong();
   private volatile Fault fault = Fault.BROKEN_LINK;
   private volatile CompletableFuture<Void> recovery = CompletableFuture.completedFuture(null);
   private volatile PrimaryEngine engine;
@@ -104,7 +112,7 @@ final class FaultyLinkNode implements AutoCloseable {
             new SessionRegistry(),
             SystemClock.INSTANCE,
             0,
-            Optional.empty());
+            Optional.of(new MysqlBinlogFormat()));
     return new MySqlServer(
         new ServerContext(
             services,
@@ -142,6 +150,32 @@ final class FaultyLinkNode implements AutoCloseable {
     return happened;
   }
 
+  /**
+   * Each action gets a new engine before it serves. All but the last of them crash instead. Returns
+   * whether all sessions left in time.
+   */
+  boolean switchOver(Duration drainLimit, List<Consumer<PrimaryEngine>> successors) {
+    boolean idle = server.handOver(drainLimit);
+    server.disconnect();
+    engine.halt(idle);
+    server.close();
+    for (Consumer<PrimaryEngine> action : successors) {
+      engine.abandon();
+      engine = reopen();
+      action.accept(engine);
+    }
+    server = serve(engine);
+    return idle;
+  }
+
+  void elapse(Duration time) {
+    engineNanos.addAndGet(time.toNanos());
+  }
+
+  MySqlServer server() {
+    return server;
+  }
+
   private void recover() {
     server.close();
     engine.abandon();
@@ -154,9 +188,31 @@ final class FaultyLinkNode implements AutoCloseable {
 
   private PrimaryEngine reopen() {
     try {
-      return StoredDatabase.open(new LocalFileSystem(directory, false), EngineConfig.small());
+      PrimaryEngine next =
+          StoredDatabase.openHeld(
+              DatabaseStorage.onVolume(new LocalFileSystem(directory, false)),
+              EngineConfig.small(),
+              WarmStart.cold(),
+              new EngineClock());
+      next.bounds().flushBound(FlushBound.NONE);
+      next.bounds().purgeHorizon(() -> Long.MAX_VALUE);
+      next.bounds().releaseStartupRedoHold();
+      return next;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A successor's deadlines pass only in {@link #elapse}. */
+  private final class EngineClock implements Clock {
+    @Override
+    public long nanoTime() {
+      return engineNanos.get();
+    }
+
+    @Override
+    public long wallMillis() {
+      return SystemClock.INSTANCE.wallMillis();
     }
   }
 

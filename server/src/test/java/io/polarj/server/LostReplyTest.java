@@ -2,8 +2,6 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.platform.FormatLevel;
@@ -14,7 +12,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,9 @@ final class LostReplyTest {
   @Tag("nightly")
   void eachQueryHasAKnownOutcome(String driver, Fault fault) throws Exception {
     Set<Integer> errors = new HashSet<>();
-    loseEachFrame(driver, fault,
+    loseEachFrame(
+        driver,
+        fault,
         List.of(
             LostReplyTest::writingQuery,
             session -> longQuery(session, errors),
@@ -98,9 +100,12 @@ final class LostReplyTest {
 
   /** The reply takes several frames, and its last row writes. */
   private static int longQuery(SqlSession session, Set<Integer> errors) throws SQLException {
-    try (PreparedStatement query = session.connection().prepareStatement(
-        "WITH RECURSIVE s (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s WHERE i < 300)"
-            + " SELECT REPEAT('x', 1000), IF(i = ?, logged(), 0) FROM s")) {
+    try (PreparedStatement query =
+        session
+            .connection()
+            .prepareStatement(
+                "WITH RECURSIVE s (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s WHERE i < 300)"
+                    + " SELECT REPEAT('x', 1000), IF(i = ?, logged(), 0) FROM s")) {
       query.setInt(1, 300);
       int count = 0;
       for (ResultSet rows = query.executeQuery(); rows.next(); ) {
@@ -111,7 +116,7 @@ final class LostReplyTest {
     } catch (SQLException e) {
       errors.add(e.getErrorCode());
       if (e.getErrorCode() == 1105) {
-        assertThat(e).hasMessageContaining("has committed");
+        assertThat(e.getMessage()).contains("has committed");
         return 1;
       }
       requireLostTransaction(e);
@@ -120,7 +125,8 @@ final class LostReplyTest {
   }
 
   /** Error 1213 ends the transaction, so a COMMIT after it succeeds without effect. */
-  private static int longQueryInTransaction(SqlSession session, Set<Integer> errors) throws SQLException {
+  private static int longQueryInTransaction(SqlSession session, Set<Integer> errors)
+      throws SQLException {
     session.run("BEGIN");
     int rows = longQuery(session, errors);
     try (Statement statement = session.connection().createStatement()) {

@@ -88,12 +88,17 @@ final class ProxyFailoverTest {
   @Test
   void switchoversUnderLoadCauseNoError() throws Exception {
     try (ProxiedCluster cluster = new ProxiedCluster(data, 2, false, PATIENT);
-        ProxiedLoad load = new ProxiedLoad(cluster)) {
+        ProxiedLoad load = new ProxiedLoad(cluster);
+        SqlSession idle = cluster.open("mysql", "")) {
+      String count = "SELECT COUNT(*) FROM t";
+      String snapshot = idle.run("BEGIN", "INSERT INTO t (v) VALUES ('carried')", count);
       load.awaitProgress();
       for (int round = 0; round < 2; round++) {
         cluster.tool("switchover").done();
         load.awaitProgress();
       }
+      assertThat(idle.run(count)).isEqualTo(snapshot);
+      assertThat(idle.run("COMMIT", count + " WHERE v = 'carried'")).isEqualTo("1");
     }
   }
 

@@ -328,16 +328,17 @@ class StandbyClusterTest {
         east.tool("standby", "promote").done();
         late.fails(1213, "COMMIT");
 
-        // The switchover cuts the waiting statement off, and the next primary runs it.
+        // Within one cluster, a switchover carries the locks and the waiting statement.
         late.run("BEGIN", "SELECT * FROM app.t FOR UPDATE");
         CompletableFuture<String> waiting = early.start(insert);
         String waiters =
             "SELECT COUNT(*) n FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'";
         await().atMost(LIMIT).until(() -> query(east.port, waiters, "n") == 1);
         east.tool("switchover").done();
+        assertThat(waiting).isNotDone();
+        late.run("COMMIT");
         waiting.get();
-        assertThat(late.run("ROLLBACK", "SELECT CONCAT(@inside, COUNT(*)) FROM app.t"))
-            .isEqualTo("kept2");
+        assertThat(late.run("SELECT CONCAT(@inside, COUNT(*)) FROM app.t")).isEqualTo("kept2");
       }
     }
   }

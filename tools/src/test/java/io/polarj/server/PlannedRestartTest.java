@@ -45,13 +45,14 @@ final class PlannedRestartTest {
       session.run("COMMIT");
       awaitRestart(cluster, replica, "replica");
 
-      // The open transaction delays the switchover, but not the other clients.
+      // The open transaction moves to the next primary.
       session.run("SET @v = 'kept'", "BEGIN", "INSERT INTO t (v) VALUES (@v)");
-      ProcessHandle primary = beginStop(cluster, "primary");
+      ProcessHandle primary = cluster.pid("primary").flatMap(ProcessHandle::of).orElseThrow();
       load.awaitProgress();
       load.takeLongestPause();
-      session.run("COMMIT");
+      primary.destroy();
       awaitRestart(cluster, primary, "replica");
+      session.run("COMMIT");
       load.awaitProgress();
       System.out.println("longest write pause: " + load.takeLongestPause().toMillis() + " ms");
 

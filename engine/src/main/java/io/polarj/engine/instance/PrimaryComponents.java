@@ -1,8 +1,5 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.trx.SuspendedTransactions;
-import io.polarj.engine.lock.KeyRangeLock;
-import io.polarj.engine.lock.LockedIndex;
 import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Tablespaces;
@@ -15,6 +12,8 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.history.PrimaryWindow;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.lock.KeyRangeLock;
+import io.polarj.engine.lock.LockedIndex;
 import io.polarj.engine.lsm.LsmTrees;
 import io.polarj.engine.lsm.block.LsmSizes;
 import io.polarj.engine.lsm.cold.ColdObjects;
@@ -39,6 +38,7 @@ import io.polarj.engine.trx.LoggedDdl;
 import io.polarj.engine.trx.PreparedTransactions;
 import io.polarj.engine.trx.PrimaryReceipts;
 import io.polarj.engine.trx.Purge;
+import io.polarj.engine.trx.SuspendedTransactions;
 import io.polarj.engine.trx.TransactionTable;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoLog;

@@ -1,6 +1,5 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.Flashback;
@@ -14,6 +13,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Statistics;
+import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableFile;
 import io.polarj.engine.api.Transaction;

@@ -70,7 +70,8 @@ public final class KeyRangeLocks {
     }
   }
 
-  private List<KeyRangeLock> rangesOf(LockedIndex index, IndexLeaf leaf, int[] bits, boolean omitImplied) {
+  private List<KeyRangeLock> rangesOf(
+      LockedIndex index, IndexLeaf leaf, int[] bits, boolean omitImplied) {
     List<KeyRangeLock> ranges = new ArrayList<>();
     int count = leaf.count();
     int first = 0;

@@ -1,6 +1,5 @@
 package io.polarj.engine.lock;
 
-import java.util.Collections;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.TransactionStatus;
 import java.time.Instant;

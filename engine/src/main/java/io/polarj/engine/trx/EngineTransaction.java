@@ -1,6 +1,5 @@
 package io.polarj.engine.trx;
 
-import io.polarj.platform.Invariant;
 import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
@@ -14,6 +13,7 @@ import io.polarj.engine.lock.KeyRangeLocks;
 import io.polarj.engine.lock.LockOwner;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.lock.RowLockHolder;
+import io.polarj.platform.Invariant;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -445,15 +445,17 @@ public final class EngineTransaction implements Transaction {
 
   /** Recovery cannot find a transaction without undo, so that gets a new id when it writes. */
   TransactionImage image(List<Savepoint> savepoints) {
-    boolean keepsSnapshot = snapshot != 0 && !snapshotProvisional && !isolation.snapshotPerStatement();
+    boolean keepsSnapshot =
+        snapshot != 0 && !snapshotProvisional && !isolation.snapshotPerStatement();
     return new TransactionImage(
         isolation,
         readOnly,
-        readNewest,
+        readNewest || lease != null,
         keepsSnapshot ? shared.table().viewOf(snapshot) : null,
         lease == null || lease.records() == 0
             ? null
-            : new TransactionImage.Writes(id, modifiedRows, shared.unpublished().following(), lease.state(), claim.needs()),
+            : new TransactionImage.Writes(
+                id, modifiedRows, shared.unpublished().following(), lease.state(), claim.needs()),
         owner.metadata().list(),
         List.copyOf(deferral.observedTables()),
         currentPoint(),

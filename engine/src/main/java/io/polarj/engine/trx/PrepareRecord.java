@@ -4,7 +4,6 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.lock.KeyRangeLock;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -6,7 +6,6 @@ import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lock.KeyRangeLock;
-import io.polarj.engine.lock.KeyRangeLocks;
 import io.polarj.engine.lock.LockedIndex;
 import io.polarj.engine.lock.MetadataMode;
 import io.polarj.engine.lock.MetadataTickets;

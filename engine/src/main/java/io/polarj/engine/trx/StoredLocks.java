@@ -29,12 +29,16 @@ record StoredLocks(Transactions transactions, EngineTransaction transaction) {
           transactions.undoLog().append(segment, UndoLayout.KIND_LOCKS, writerId, encode(batch));
           batch.clear();
         };
-    transaction.keyRangeLocks().export(writesRemain, lock -> {
-          batch.add(lock);
-          if (batch.size() == LOCKS_PER_RECORD) {
-            flush.run();
-          }
-        });
+    transaction
+        .keyRangeLocks()
+        .export(
+            writesRemain,
+            lock -> {
+              batch.add(lock);
+              if (batch.size() == LOCKS_PER_RECORD) {
+                flush.run();
+              }
+            });
     if (!batch.isEmpty()) {
       flush.run();
     }

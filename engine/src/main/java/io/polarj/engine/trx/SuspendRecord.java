@@ -85,10 +85,14 @@ record SuspendRecord(long session, byte[] sessionState, TransactionImage image) 
   }
 
   private static ReadView readView(DataInputStream in) throws IOException {
-    return new ReadView(in.readLong(), in.readLong(), readList(in, in::readLong).stream().mapToLong(Long::longValue).toArray());
+    return new ReadView(
+        in.readLong(),
+        in.readLong(),
+        readList(in, in::readLong).stream().mapToLong(Long::longValue).toArray());
   }
 
-  private static void writeWrites(DataOutputStream out, @Nullable Writes writes) throws IOException {
+  private static void writeWrites(DataOutputStream out, @Nullable Writes writes)
+      throws IOException {
     out.writeBoolean(writes != null);
     if (writes != null) {
       out.writeLong(writes.trxId());
@@ -105,8 +109,16 @@ record SuspendRecord(long session, byte[] sessionState, TransactionImage image) 
   }
 
   private static Writes readWrites(DataInputStream in) throws IOException {
-    return new Writes(in.readLong(), in.readInt(), in.readBoolean(),
-        new UndoLease.State(in.readLong(), in.readLong(), in.readInt(), in.readBoolean(), readList(in, in::readInt)),
+    return new Writes(
+        in.readLong(),
+        in.readInt(),
+        in.readBoolean(),
+        new UndoLease.State(
+            in.readLong(),
+            in.readLong(),
+            in.readInt(),
+            in.readBoolean(),
+            readList(in, in::readInt)),
         new RollbackClaim.Needs(in.readLong(), in.readLong()));
   }
 
@@ -138,8 +150,12 @@ record SuspendRecord(long session, byte[] sessionState, TransactionImage image) 
     long position = in.readLong();
     int metadataLocks = in.readInt();
     byte[] events = readBytes(in);
-    ByteBuffer buffer = events.length == 0 ? null : EventRecord.allocate(events.length).put(0, events);
-    return new Point(position, metadataLocks, new EventBuffer.Mark(buffer, events.length, null, in.readInt(), in.readLong()));
+    ByteBuffer buffer =
+        events.length == 0 ? null : EventRecord.allocate(events.length).put(0, events);
+    return new Point(
+        position,
+        metadataLocks,
+        new EventBuffer.Mark(buffer, events.length, null, in.readInt(), in.readLong()));
   }
 
   private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
@@ -155,7 +171,8 @@ record SuspendRecord(long session, byte[] sessionState, TransactionImage image) 
     return in.readNBytes(length);
   }
 
-  private static <T> void writeList(DataOutputStream out, List<T> values, Encoder<T> encoder) throws IOException {
+  private static <T> void writeList(DataOutputStream out, List<T> values, Encoder<T> encoder)
+      throws IOException {
     out.writeInt(values.size());
     for (T value : values) {
       encoder.write(value);

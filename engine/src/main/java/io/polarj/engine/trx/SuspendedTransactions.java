@@ -57,7 +57,8 @@ public final class SuspendedTransactions implements Suspensions, AutoCloseable {
   private long startNanos;
   private volatile boolean anyOutgoing;
 
-  public SuspendedTransactions(Transactions transactions, BackgroundThreads threads, LongSupplier nanoTime) {
+  public SuspendedTransactions(
+      Transactions transactions, BackgroundThreads threads, LongSupplier nanoTime) {
     this.transactions = transactions;
     this.nanoTime = nanoTime;
     expiry = threads.retrying("unclaimed-transactions", this::expire);
@@ -73,16 +74,19 @@ public final class SuspendedTransactions implements Suspensions, AutoCloseable {
 
   @Override
   public long suspend(long session, Carried carried) {
-    if (!(carried.transaction() instanceof EngineTransaction transaction) || !transaction.hasImage()) {
+    if (!(carried.transaction() instanceof EngineTransaction transaction)
+        || !transaction.hasImage()) {
       throw new IllegalArgumentException("the transaction cannot be suspended");
     }
-    SuspendRecord record = new SuspendRecord(session, carried.sessionState(), transaction.image(carried.savepoints()));
+    SuspendRecord record =
+        new SuspendRecord(session, carried.sessionState(), transaction.image(carried.savepoints()));
     transactions.awaitSpace();
     UndoSegment segment = transactions.leaseSegment();
     UndoLease lease = new UndoLease(segment, segment.end(), 0);
     long carrier = transactions.table().begin();
     try {
-      new StoredLocks(transactions, transaction).write(segment, carrier, carried.savepoints().isEmpty());
+      new StoredLocks(transactions, transaction)
+          .write(segment, carrier, carried.savepoints().isEmpty());
       transactions.undoLog().append(segment, UndoLayout.KIND_SUSPEND, carrier, record.encode());
     } catch (RuntimeException e) {
       transactions.end(carrier, lease, true);
@@ -112,13 +116,18 @@ public final class SuspendedTransactions implements Suspensions, AutoCloseable {
     return List.copyOf(others.values());
   }
 
-  private void restore(Loser carrier, UndoLog.Entry last, Map<Long, Loser> others, Function<KeyRangeLock, LockedIndex> indexes) {
+  private void restore(
+      Loser carrier,
+      UndoLog.Entry last,
+      Map<Long, Loser> others,
+      Function<KeyRangeLock, LockedIndex> indexes) {
     SuspendRecord record = SuspendRecord.decode(last.body());
     TransactionImage image = record.image();
     EngineTransaction transaction = transactions.begin(image.isolation(), image.readOnly());
     Restored restored = new Restored(carrier, record, transaction);
     try {
-      transaction.restore(image, image.writes() == null ? null : others.remove(image.writes().trxId()));
+      transaction.restore(
+          image, image.writes() == null ? null : others.remove(image.writes().trxId()));
       new StoredLocks(transactions, transaction).restore(carrier.start(), last.position(), indexes);
     } catch (RuntimeException e) {
       discard(restored, "it cannot be restored: " + e);
@@ -135,14 +144,16 @@ public final class SuspendedTransactions implements Suspensions, AutoCloseable {
       return Optional.empty();
     }
     TransactionImage image = restored.record.image();
-    if (image.writes() != null && image.writes().binlog() != transactions.unpublished().following()) {
+    if (image.writes() != null
+        && image.writes().binlog() != transactions.unpublished().following()) {
       discard(restored, "the binary log was turned on or off");
       return Optional.empty();
     }
     try {
       List<Savepoint> savepoints = restored.transaction.reattach(image);
       end(restored.carrier);
-      return Optional.of(new Carried(restored.transaction, savepoints, restored.record.sessionState()));
+      return Optional.of(
+          new Carried(restored.transaction, savepoints, restored.record.sessionState()));
     } catch (EngineException e) {
       discard(restored, e.toString());
       return Optional.empty();
@@ -151,7 +162,9 @@ public final class SuspendedTransactions implements Suspensions, AutoCloseable {
 
   private long expire() {
     if (nanoTime.getAsLong() - startNanos >= CLAIM_LIMIT.toNanos()) {
-      unclaimed.keySet().forEach(session -> discard(unclaimed.remove(session), "no proxy has claimed it"));
+      unclaimed
+          .keySet()
+          .forEach(session -> discard(unclaimed.remove(session), "no proxy has claimed it"));
     }
     return none() ? BackgroundThread.FINISHED : POLL_NANOS;
   }
@@ -159,10 +172,14 @@ public final class SuspendedTransactions implements Suspensions, AutoCloseable {
   private void discard(@Nullable Restored restored, String reason) {
     if (restored != null) {
       LOG.warn("rolling back a transaction that a switchover has carried here: {}", reason);
-      transactions.backgroundRollbacks().add(restored.transaction.id(), () -> {
-        end(restored.carrier);
-        restored.transaction.rollback();
-      });
+      transactions
+          .backgroundRollbacks()
+          .add(
+              restored.transaction.id(),
+              () -> {
+                end(restored.carrier);
+                restored.transaction.rollback();
+              });
     }
   }
 

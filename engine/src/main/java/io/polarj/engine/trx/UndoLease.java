@@ -1,8 +1,8 @@
 package io.polarj.engine.trx;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A transaction's lease on a rollback segment. Confined to the transaction's thread. */
@@ -39,7 +39,8 @@ final class UndoLease {
   }
 
   /** What a transaction needs in order to keep writing, beyond what recovery finds. */
-  record State(long start, long firstEvent, int longestRow, boolean undone, List<Integer> laterPages) {}
+  record State(
+      long start, long firstEvent, int longestRow, boolean undone, List<Integer> laterPages) {}
 
   UndoLease(UndoSegments.Loser found, State state) {
     this(found.segment(), state.start, found.records());
@@ -50,7 +51,11 @@ final class UndoLease {
   }
 
   State state() {
-    return new State(start, firstEvent, longestRow, undone,
+    return new State(
+        start,
+        firstEvent,
+        longestRow,
+        undone,
         laterPages.keySet().stream().sorted(Comparator.comparing(laterPages::get)).toList());
   }
 

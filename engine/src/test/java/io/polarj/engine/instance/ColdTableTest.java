@@ -14,6 +14,7 @@ import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LsmIndexStatus;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.Xid;
@@ -287,6 +288,26 @@ class ColdTableTest {
     assertThat(engine.xaBranches().rollback(xid)).isTrue();
     run(engine, append);
     run(engine, t -> assertThat(n(engine, t, 7)).isEqualTo(7L));
+  }
+
+  @Test
+  void locksOnColdRowsSurviveTwoSwitchoversWithoutBeingRead() {
+    Transaction holder = begin(engine);
+    Fixture.locked(engine, holder, 1000);
+    Suspensions.Carried carried = new Suspensions.Carried(holder, List.of(), new byte[0]);
+    for (int round = 0; round < 2; round++) {
+      long token = engine.suspensions().orElseThrow().suspend(1, carried);
+      store.down = true;
+      crash();
+      carried = engine.suspensions().orElseThrow().claim(1, token).orElseThrow();
+    }
+    store.down = false;
+    assertLocked(t -> Fixture.locked(engine, t, 1000));
+
+    long token = engine.suspensions().orElseThrow().suspend(1, carried);
+    crash();
+    assertThat(engine.suspensions().orElseThrow().claim(1, token + 1)).isEmpty();
+    run(engine, t -> Fixture.locked(engine, t, 1000));
   }
 
   private void assertLocked(Consumer<Transaction> work) {

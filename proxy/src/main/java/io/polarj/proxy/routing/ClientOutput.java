@@ -2,11 +2,10 @@ package io.polarj.proxy.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.polarj.sql.error.SqlError;
-import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Data;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -381,7 +381,10 @@ public final class ProxySession {
   private Leg choose() {
     request.movableQuery = false;
     request.restricted = false;
-    if (request.primaryOnly || request.betweenRows() || transaction.detached() || request.attempts.inDoubt()) {
+    if (request.primaryOnly
+        || request.betweenRows()
+        || transaction.detached()
+        || request.attempts.inDoubt()) {
       return home();
     }
     if (transaction.holder() != null) {
@@ -423,7 +426,7 @@ public final class ProxySession {
                 : leg.state.catchUp(),
             true,
             client.sessionKey(),
- transaction.suspension()));
+            transaction.suspension()));
     return leg;
   }
 
@@ -547,7 +550,8 @@ public final class ProxySession {
       return !output.greeted();
     }
     // The primary ends the rows with error 1213, which must also end the client's transaction.
-    if (request.answered && !(request.betweenRows() && ticketsKnown && !transaction.heldBeside(leg))) {
+    if (request.answered
+        && !(request.betweenRows() && ticketsKnown && !transaction.heldBeside(leg))) {
       return false;
     }
     // Inside a transaction, BEGIN commits.

@@ -3,9 +3,9 @@ package io.polarj.proxy.routing;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;

@@ -886,4 +886,27 @@ final class ProxySessionTest {
       assertThat(((Command) client.running.frames.getLast()).sequence()).isEqualTo(7);
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSuspendedTransactionIsLostUnlessAPrimaryConfirmsIt(boolean resumed) {
+    connectWithReceipts();
+    Client.FakeLink old = client.run("BEGIN", withReceipts(10, true, true));
+    old.receive(new LinkFrame.Suspended(42));
+    old.report(Outcome.LEAVING, idleStatus);
+    client.acceptsLinks = false;
+    promote("b", "c");
+    promote("c", "a");
+    client.query("SELECT");
+    assertThat(claimedToken()).isEqualTo(42);
+    client.links.getLast().report(Outcome.DONE, withReceipts(20, resumed, resumed));
+    assertThat(client.executed).containsExactly("a:BEGIN", "c:SELECT");
+    assertThat(lastTicket().transactionLost()).isEqualTo(!resumed);
+    promote("a", "b");
+    assertThat(claimedToken()).isZero();
+  }
+
+  private long claimedToken() {
+    return ((Open) client.links.getLast().frames.getFirst()).suspension();
+  }
 }

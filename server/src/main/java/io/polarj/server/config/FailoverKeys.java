@@ -69,7 +69,7 @@ public final class FailoverKeys {
           "drain.timeout",
           duration(SECONDS, "0", "1h"),
           "3s",
-          "Time that open transactions get to finish during a switchover or when a node or the proxy stops. They are rolled back after it.");
+          "Time that open transactions get to finish during a switchover or when a node or the proxy stops. They are rolled back after it. A switchover does not wait for the proxied transactions that it can carry.");
 
   private FailoverKeys() {}
 }

@@ -196,9 +196,9 @@ public final class MySqlServer implements AutoCloseable {
   }
 
   /**
-   * Waits for the open statements and transactions that cannot move, and ends the connections of those
-   * that outlast the limit. All clients are served meanwhile. Before a {@link #handOver}, this keeps a
-   * long transaction from pausing the other clients.
+   * Waits for the open statements and transactions that cannot move, and ends the connections of
+   * those that outlast the limit. All clients are served meanwhile. Before a {@link #handOver},
+   * this keeps a long transaction from pausing the other clients.
    */
   public void finishOpenWork(Duration limit) {
     Map<ServedConnection, BooleanSupplier> open = new HashMap<>();
@@ -207,7 +207,9 @@ public final class MySqlServer implements AutoCloseable {
     while (true) {
       open.keySet()
           .removeIf(connection ->
-              open.get(connection).getAsBoolean() || connection.blockedButMovable() || !connections.containsKey(connection));
+              open.get(connection).getAsBoolean()
+                  || connection.blockedButMovable()
+                  || !connections.containsKey(connection));
       if (open.isEmpty() || System.nanoTime() - start >= limit.toNanos()) {
         break;
       }

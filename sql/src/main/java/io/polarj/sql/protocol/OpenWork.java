@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks whether a connection is inside a command, or a transaction that cannot move. The connection's thread reports
- * the boundaries, and any thread may watch them.
+ * Tracks whether a connection is inside a command, or a transaction that cannot move. The
+ * connection's thread reports the boundaries, and any thread may watch them.
  */
 public final class OpenWork {
   /** Counts the boundaries, so it is odd during work. */

@@ -217,7 +217,8 @@ public final class SessionPlacement implements PrimaryRouting {
 
   /** Called while GET_LOCK waits for a lock that has moved to the next primary. */
   void waitsForMovedLock() {
-    if (restart.due() || (mode == Mode.HOME && !startedInTransaction && !session.programs().running())) {
+    if (restart.due()
+        || (mode == Mode.HOME && !startedInTransaction && !session.programs().running())) {
       throw new Redirect(Redirect.Reason.UNAVAILABLE);
     }
   }

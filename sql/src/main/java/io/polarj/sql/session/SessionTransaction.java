@@ -1,9 +1,9 @@
 package io.polarj.sql.session;
 
-import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Savepoint;
+import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionEngine;
 import io.polarj.engine.api.TransactionStatus;
@@ -253,17 +253,21 @@ public final class SessionTransaction {
 
   /** Whether the open transaction can continue on the next primary. */
   public boolean canSuspend(Suspensions suspensions) {
-    return !lost && placement.holdsOnlyTransaction() && suspensions.canSuspend(current, savepoints.size());
+    return !lost
+        && placement.holdsOnlyTransaction()
+        && suspensions.canSuspend(current, savepoints.size());
   }
 
   /** Gives up a transaction that {@link #canSuspend}, and returns the token that claims it. */
   public long suspend(Suspensions suspensions, long sessionKey) {
     StateWriter out = new StateWriter().flag(explicit).flag(used).flag(withSnapshot);
-    out.variables(characteristics, List.of(Variables.TRANSACTION_ISOLATION, Variables.TRANSACTION_READ_ONLY));
+    out.variables(
+        characteristics, List.of(Variables.TRANSACTION_ISOLATION, Variables.TRANSACTION_READ_ONLY));
     activity.write(out);
     savepoints.forEach(named -> out.text(named.name()));
     List<Savepoint> points = savepoints.stream().map(Named::savepoint).toList();
-    long token = suspensions.suspend(sessionKey, new Suspensions.Carried(current, points, out.toBytes()));
+    long token =
+        suspensions.suspend(sessionKey, new Suspensions.Carried(current, points, out.toBytes()));
     forget();
     return token;
   }
@@ -296,10 +300,10 @@ public final class SessionTransaction {
   }
 
   public static SqlException lostError() {
-      return new SqlException(
-          SqlError.DEADLOCK,
-          "The transaction was rolled back by a failover or a lost link to its node; try restarting"
-              + " transaction");
+    return new SqlException(
+        SqlError.DEADLOCK,
+        "The transaction was rolled back by a failover or a lost link to its node; try restarting"
+            + " transaction");
   }
 
   /** The transaction, if it began WITH CONSISTENT SNAPSHOT and keeps that snapshot; else null. */

@@ -106,6 +106,12 @@ class SimulatedClusterTest {
     assertThat(run(Simulation.class, plan(seed, 250)).figure("failovers")).isPositive();
   }
 
+  @Test
+  @Tag("nightly")
+  void switchoversCarryEveryIdleTransaction() throws Exception {
+    assertThat(run(Simulation.class, plan(1, 40, Fault.SWITCHOVER)).figure("carried")).isPositive();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "NO_DURABILITY_WAIT, DROP_OUTGOING, 3",
@@ -113,7 +119,8 @@ class SimulatedClusterTest {
     "NO_LEASE_CHECK, DROP_INCOMING, 8",
     "NO_FLUSH_BOUND, ISOLATE_NODE, 3",
     "EARLY_PURGE, DROP_LINK, 3",
-    "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4"
+    "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4",
+    "NO_CARRIED_LOCKS, SWITCHOVER, 4"
   })
   @Tag("nightly")
   void oneOfFiveSeedsDetectsAMutantAndRepeatsItsFailure(Mutant mutant, Fault fault, int rounds)

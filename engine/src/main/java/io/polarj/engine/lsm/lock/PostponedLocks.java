@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The row locks of recovered XA transactions in one cold tree. Restoring them reads the cold store,
+ * The row locks of recovered transactions in one cold tree. Restoring them reads the cold store,
  * which a primary's start must not depend on. Each is kept with the range of keys that it may
  * protect, and is restored by the first statement that locks or writes in that range. Thread-safe,
  * except that all steps are added before the first statement.

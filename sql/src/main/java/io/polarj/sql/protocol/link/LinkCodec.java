@@ -94,7 +94,9 @@ public final class LinkCodec extends ByteToMessageDecoder {
         out.writeLong(open.connectionId());
         writeBytes(out, open.client().getAddress());
         writeChanges(out.writeBoolean(open.tls()), open.state());
-        out.writeBoolean(open.compression()).writeLong(open.sessionKey()).writeLong(open.suspension());
+        out.writeBoolean(open.compression())
+            .writeLong(open.sessionKey())
+            .writeLong(open.suspension());
       }
       case LinkFrame.Suspended(long token) -> out.writeByte(SUSPENDED).writeLong(token);
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
@@ -122,7 +124,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeText(out, activity.sql());
         out.writeLong(activity.elapsedMillis());
       }
-      case Data data when data.rowSequence() != Data.NO_ROW -> out.writeByte(ROW_DATA).writeByte(data.rowSequence());
+      case Data data when data.rowSequence() != Data.NO_ROW ->
+          out.writeByte(ROW_DATA).writeByte(data.rowSequence());
       case Data data -> out.writeByte(data.last() ? LAST_DATA : DATA);
       case LinkFrame.StartCompression(Compression chosen) ->
           out.writeByte(START_COMPRESSION)
@@ -291,7 +294,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         readChanges(in),
         in.isReadable() && in.readBoolean(),
         in.isReadable() ? in.readLong() : 0,
- in.isReadable() ? in.readLong() : 0);
+        in.isReadable() ? in.readLong() : 0);
   }
 
   private static List<StateChange> readChanges(ByteBuf in) {

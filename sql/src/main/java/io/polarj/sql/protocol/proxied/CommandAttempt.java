@@ -1,25 +1,25 @@
 package io.polarj.sql.protocol.proxied;
 
-import io.polarj.sql.context.Warnings;
-import io.polarj.sql.session.SessionTransaction;
-import io.polarj.sql.protocol.proxied.ReceiptContent.Ok;
-import io.polarj.sql.protocol.proxied.ReceiptContent.Rows;
-import io.polarj.sql.protocol.proxied.ReceiptContent.Reply;
-import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
+import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketWriter;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Ok;
 import io.polarj.sql.protocol.proxied.ReceiptContent.Progress;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Reply;
 import io.polarj.sql.protocol.proxied.ReceiptContent.Result;
+import io.polarj.sql.protocol.proxied.ReceiptContent.Rows;
+import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.sql.session.CommandEffects;
 import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionTransaction;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.transfer.SessionState;
@@ -176,9 +176,7 @@ final class CommandAttempt implements CommandEffects {
         state.peekChanges().stream()
             .filter(change -> change.key().kind() != StateKey.Kind.STATEMENT)
             .toList();
-    return state.withholds()
-        ? Progress.PARTIAL
-        : new Result(reply, changes);
+    return state.withholds() ? Progress.PARTIAL : new Result(reply, changes);
   }
 
   @Override

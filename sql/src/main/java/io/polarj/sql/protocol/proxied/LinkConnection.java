@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol.proxied;
 
-import io.polarj.sql.session.StatementRestart;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Transaction;
@@ -29,6 +28,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionPlacement;
 import io.polarj.sql.session.SessionPlacement.Mode;
 import io.polarj.sql.session.SessionRegistry;
+import io.polarj.sql.session.StatementRestart;
 import io.polarj.sql.session.transfer.SessionState;
 import java.util.Optional;
 import org.slf4j.Logger;

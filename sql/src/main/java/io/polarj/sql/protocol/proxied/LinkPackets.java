@@ -1,6 +1,5 @@
 package io.polarj.sql.protocol.proxied;
 
-import io.polarj.sql.session.StatementRestart;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.protocol.link.LinkFrame;
@@ -12,6 +11,7 @@ import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.StatementRestart;
 import io.polarj.sql.session.monitor.SessionStatistics;
 import java.util.function.LongSupplier;
 
@@ -62,7 +62,9 @@ final class LinkPackets implements PacketChannel {
         int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
         ByteBuf part = bytes.readSlice(length);
         boolean complete = !bytes.isReadable();
-        io.write(new LinkFrame.Data(part, reporting && complete, complete ? rowSequence() : LinkFrame.Data.NO_ROW));
+        io.write(
+            new LinkFrame.Data(
+                part, reporting && complete, complete ? rowSequence() : LinkFrame.Data.NO_ROW));
       }
     } finally {
       bytes.release();

@@ -43,7 +43,8 @@ sealed interface ReceiptContent {
     public byte[] encode() {
       StateWriter out = new StateWriter().flag(reply instanceof Rows);
       switch (reply) {
-        case Ok ok -> out.number(ok.affectedRows()).number(ok.insertId()).bytes(ok.info().getBytes(UTF_8));
+        case Ok ok ->
+            out.number(ok.affectedRows()).number(ok.insertId()).bytes(ok.info().getBytes(UTF_8));
         case Rows rows -> out.bytes(rows.packets()).integer(rows.nextSequence());
       }
       long valueBytes = 0;
@@ -72,7 +73,10 @@ sealed interface ReceiptContent {
     }
     StateReader in = new StateReader(bytes);
     List<StateChange> changes = new ArrayList<>();
-    Reply reply = in.flag() ? new Rows(in.bytes(), in.integer()) : new Ok(in.number(), in.number(), new String(in.bytes(), UTF_8));
+    Reply reply =
+        in.flag()
+            ? new Rows(in.bytes(), in.integer())
+            : new Ok(in.number(), in.number(), new String(in.bytes(), UTF_8));
     while (in.hasMore()) {
       changes.add(new StateChange(StateKey.Kind.values()[in.integer()].key(in.text()), in.bytes()));
     }

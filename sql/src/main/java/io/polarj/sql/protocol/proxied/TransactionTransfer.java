@@ -21,7 +21,9 @@ record TransactionTransfer(Session session, Suspensions suspensions, long sessio
   /** Whether the session can leave this node now without losing anything. */
   boolean lossless() {
     SessionTransaction transaction = session.transactions();
-    return !session.placement().holdsNode() || transaction.lost() || transaction.canSuspend(suspensions);
+    return !session.placement().holdsNode()
+        || transaction.lost()
+        || transaction.canSuspend(suspensions);
   }
 
   /** Returns the token, or {@code NO_TOKEN} if the transaction must end with this session. */
@@ -47,6 +49,9 @@ record TransactionTransfer(Session session, Suspensions suspensions, long sessio
   }
 
   private void logLoss(RuntimeException cause) {
-    LOG.warn("connection {} loses its transaction in a switchover: {}", session.connectionId(), cause.getMessage());
+    LOG.warn(
+        "connection {} loses its transaction in a switchover: {}",
+        session.connectionId(),
+        cause.getMessage());
   }
 }

@@ -24,7 +24,9 @@ public enum Mutant {
   /** Purge ignores the snapshots on replicas (R5). */
   EARLY_PURGE,
   /** A checkpoint lists no receipts (P1). */
-  NO_CHECKPOINT_RECEIPTS;
+  NO_CHECKPOINT_RECEIPTS,
+  /** A transaction resumes after a switchover without its explicit row locks (P3). */
+  NO_CARRIED_LOCKS;
 
   private static final String REPLICATION = "io/polarj/replication/primary/PrimaryReplication";
 
@@ -51,6 +53,10 @@ public enum Mutant {
           List.of(
               Redirect.of("io/polarj/engine/trx/ReceiptTable", "checkpoint", Mutant.class)
                   .in("io/polarj/engine/trx/Transactions"));
+      case NO_CARRIED_LOCKS ->
+          List.of(
+              Redirect.omit("io/polarj/engine/trx/StoredLocks", "restore")
+                  .in("io/polarj/engine/trx/SuspendedTransactions"));
       case EARLY_PURGE ->
           List.of(
               Redirect.omit("io/polarj/engine/trx/PurgeHorizon", "addRemoteHold").in(REPLICATION));

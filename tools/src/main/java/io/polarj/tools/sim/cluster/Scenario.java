@@ -57,6 +57,7 @@ public final class Scenario {
   private final Settings settings;
   private final Cluster cluster;
   private int round;
+  private int carried;
   private Duration partitionPause = Duration.ZERO;
 
   Scenario(SimOs os, Tcp tcp, Plan plan) {
@@ -91,7 +92,10 @@ public final class Scenario {
     require(await(RECOVERY_LIMIT, cluster::isWhole), "the cluster did not start: " + cluster);
     Workload workload =
         new Workload(
-            cluster.hosts(), settings.get(ClientKeys.PROXY_PRIMARY_WAIT), random.split("workload"));
+            cluster.hosts(),
+            settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
+            plan.faults().equals(List.of(Fault.SWITCHOVER)),
+            random.split("workload"));
     while (round < plan.rounds()) {
       round++;
       round(workload);
@@ -104,14 +108,16 @@ public final class Scenario {
     awaitService(workload.all());
     workload.suspendAndCheck();
     LOG.info("{} appends; client errors: {}", workload.commits(), workload.errors());
+    carried = workload.carriedTransactions();
     checkStoredData();
   }
 
   String figures() {
-    return "rounds=%d failovers=%d torn=%d partition-pause=%dms"
+    return "rounds=%d failovers=%d carried=%d torn=%d partition-pause=%dms"
         .formatted(
             round,
             cluster.failovers(),
+            carried,
             cluster.hosts().stream().mapToLong(host -> host.disk().tornSectors()).sum(),
             partitionPause.toMillis());
   }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
 /** The JDBC clients of all proxies. */
 @NullMarked
 final class Workload {
+  private static final List<String> ENGINES = List.of("InnoDB", "XENGINE");
   private static final Duration REPORT_PAUSE = Duration.ofMillis(500);
   private static final Duration DDL_PAUSE = Duration.ofSeconds(4);
 
@@ -21,17 +22,18 @@ final class Workload {
   private final ListAppendClients lists;
   private final ClientThreads threads;
   private final List<Ledger> ledgers = new ArrayList<>();
+  private final List<IdleTransactions> idle = new ArrayList<>();
 
   /** The clients that wait for no other's locks, so that their pauses are the cluster's. */
   private final List<Client> probes = new ArrayList<>();
 
   /** Creates the tables and starts the clients. */
-  Workload(List<Host> hosts, Duration primaryWait, RandomStream random) {
+  Workload(List<Host> hosts, Duration primaryWait, boolean onlySwitchovers, RandomStream random) {
     List<SqlPort> ports = hosts.stream().map(Host::proxy).toList();
     firstPort = ports.getFirst();
     lists = new ListAppendClients(firstPort, random.chance(0.5));
     threads = lists.threads();
-    for (String engine : List.of("InnoDB", "XENGINE")) {
+    for (String engine : ENGINES) {
       ledgers.add(new Ledger(firstPort, engine, random.split(engine)));
     }
     Duration think = Duration.ofMillis(200L << random.nextInt(2));
@@ -43,6 +45,13 @@ final class Workload {
     for (int id = 0; id < hosts.size(); id++) {
       Counter counter = new Counter(hosts.get(id), id, primaryWait, random.split("counter " + id));
       threads.start("counter", ports.get(id), think, counter::increments);
+    }
+    for (String engine : ENGINES) {
+      IdleTransactions clients =
+          new IdleTransactions(firstPort, engine, !onlySwitchovers, random.split("idle " + engine));
+      idle.add(clients);
+      threads.start("idle transaction", anyOf(ports, random), think, clients::holder);
+      threads.start("rival", anyOf(ports, random), think, clients::rival);
     }
     for (Ledger ledger : ledgers) {
       threads.start("transfer", anyOf(ports, random), think, ledger::transfers);
@@ -66,6 +75,10 @@ final class Workload {
   /** Makes most clients begin an operation now, so that a fault meets them in the middle of one. */
   void burst(RandomStream random) {
     all().stream().filter(_ -> random.chance(0.6)).forEach(threads::hurry);
+  }
+
+  int carriedTransactions() {
+    return idle.stream().mapToInt(IdleTransactions::carried).sum();
   }
 
   long commits() {
