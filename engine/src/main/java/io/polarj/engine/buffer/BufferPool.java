@@ -13,7 +13,6 @@ import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.memory.IoArena;
-import io.polarj.platform.memory.LazyMemory;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Map;
@@ -59,6 +58,7 @@ import java.util.stream.LongStream;
  *       finds the frame or has already added the change to the pending redo that the load applies.
  *   <li>A frame is latched only while it is fixed, and reused only when it is unfixed and clean.
  *       Dropping a tablespace discards its unfixed pages even if they are dirty.
+ *   <li>A frame's memory changes only while it is unfixed, when the pool shrinks.
  *   <li>A changed page is on the flush list before its redo can become durable, so a checkpoint
  *       never passes an unwritten change.
  *   <li>A page is written only after its redo is durable (E1) and every live replica has applied it
@@ -73,8 +73,8 @@ public final class BufferPool implements AutoCloseable {
   private static final long EXHAUSTED_NANOS = 30_000_000_000L;
 
   private final IoArena arena = new IoArena();
-  private final Frame[] frames;
-  private final PageTable table;
+  private final FrameSlots frames = new FrameSlots(arena);
+  private final PageTable table = new PageTable();
   private final Lru lru;
   private final FlushList flushList = new FlushList();
   private final ConcurrentLinkedQueue<Frame> free = new ConcurrentLinkedQueue<>();
@@ -88,6 +88,8 @@ public final class BufferPool implements AutoCloseable {
   private final LongAdder frameWaits = new LongAdder();
   private volatile EvictionCleaner cleaner;
   private volatile Consumer<Frame> evictionListener = _ -> {};
+  private final Object resizing = new Object();
+  private volatile boolean closed;
 
   /**
    * On a primary, {@code recoveryLsn} is the start of the pending redo, and recovered pages become
@@ -104,17 +106,63 @@ public final class BufferPool implements AutoCloseable {
     this.versions = versions;
     this.pending = pending;
     this.loader = new PageLoader(source, versions, pending, flushList, recoveryLsn != 0);
-    this.table = new PageTable(frameCount);
     this.lru = new Lru(frameCount);
-    this.frames = new Frame[frameCount];
-    MemorySegment memory =
-        LazyMemory.allocateHuge(arena, (long) frameCount * PageLayout.PAGE_BYTES);
-    for (int i = 0; i < frameCount; i++) {
-      frames[i] =
-          new Frame(memory.asSlice((long) i * PageLayout.PAGE_BYTES, PageLayout.PAGE_BYTES));
-      addFree(frames[i]);
-    }
+    retarget(frameCount);
     this.readAhead = new ReadAhead(this, loader, arena);
+  }
+
+  public static int framesFor(long bytes) {
+    return Math.toIntExact(Math.max(16, bytes / PageLayout.PAGE_BYTES));
+  }
+
+  /**
+   * Changes the number of frames, and returns whether that is complete. Otherwise the caller
+   * repeats it: fixed pages cannot move, and dirty ones must wait for storage and the replicas.
+   */
+  public boolean resize(int frameCount) {
+    synchronized (resizing) {
+      if (closed) {
+        return true;
+      }
+      retarget(frameCount);
+      if (frames.count() > frameCount) {
+        removeFreeSurplus();
+        frames.shrink(this::frameToRemove, this::addFree);
+      }
+      return frames.count() == frameCount;
+    }
+  }
+
+  private void retarget(int frameCount) {
+    table.growFor(frameCount);
+    lru.resize(frameCount);
+    frames.retarget(frameCount, this::addFree);
+  }
+
+  private void removeFreeSurplus() {
+    Frame frame;
+    for (int left = freeCount.get();
+        left > 0 && mayShrink() && (frame = pollFree()) != null;
+        left--) {
+      if (!frames.removeIfSurplus(frame)) {
+        addFree(frame);
+      }
+    }
+  }
+
+  /** Reads need clean frames, also while no page can be written. */
+  private boolean mayShrink() {
+    return !closed && frames.count() - dirtyCount() > frames.target() / 8;
+  }
+
+  private Frame frameToRemove() {
+    EvictionCleaner cleaning = cleaner;
+    Frame frame =
+        mayShrink() ? takeFrame(cleaning == null ? frames.count() : Lru.QUICK_SCAN) : null;
+    if (frame == null && cleaning != null) {
+      cleaning.awaitRound();
+    }
+    return frame;
   }
 
   /**
@@ -132,7 +180,7 @@ public final class BufferPool implements AutoCloseable {
 
   /** Makes dirty pages evictable. The caller closes the result. */
   EvictionCleaner startCleaning(PageCleaner pageCleaner, BackgroundThreads threads) {
-    cleaner = new EvictionCleaner(lru, frames.length, freeCount::get, pageCleaner, threads);
+    cleaner = new EvictionCleaner(lru, frames::target, freeCount::get, pageCleaner, threads);
     return cleaner;
   }
 
@@ -158,20 +206,21 @@ public final class BufferPool implements AutoCloseable {
   }
 
   void forEachCached(LongConsumer action) {
-    for (Frame frame : frames) {
+    frames.forEach(frame -> {
       long pageId = frame.pageId;
       if (pageId != PageId.NONE) {
         action.accept(pageId);
       }
-    }
+    });
   }
 
   FlushList flushList() {
     return flushList;
   }
 
+  /** The intended size. A pool that is shrinking still has more frames. */
   public int frameCount() {
-    return frames.length;
+    return frames.target();
   }
 
   public int dirtyCount() {
@@ -218,7 +267,7 @@ public final class BufferPool implements AutoCloseable {
   private Map<String, Long> pageCounters() {
     return Map.of(
         "Innodb_buffer_pool_pages_total",
-        (long) frameCount(),
+        (long) frames.count(),
         "Innodb_buffer_pool_pages_free",
         (long) freeCount.get(),
         "Innodb_buffer_pool_pages_dirty",
@@ -358,7 +407,7 @@ public final class BufferPool implements AutoCloseable {
 
   /** How many pages a caller may prefetch ahead of their use without evicting its own. */
   public int prefetchLimit() {
-    return frames.length / 8;
+    return frameCount() / 8;
   }
 
   /** Ends read-ahead. Call it before the tablespaces are closed. */
@@ -473,7 +522,7 @@ public final class BufferPool implements AutoCloseable {
     while (frame == null) {
       if (System.nanoTime() - begin > EXHAUSTED_NANOS) {
         throw new EngineException.NoSpace(
-            "all " + frames.length + " pages of the buffer pool are in use: enlarge the pool",
+            "all " + frames.count() + " pages of the buffer pool are in use: enlarge the pool",
             null);
       }
       LockSupport.parkNanos(100_000L);
@@ -499,7 +548,7 @@ public final class BufferPool implements AutoCloseable {
   Frame tryObtainFrame() {
     EvictionCleaner cleaning = cleaner;
     if (cleaning == null) {
-      return takeFrame(frames.length);
+      return takeFrame(frames.count());
     }
     cleaning.wakeIfDue();
     Frame frame = takeFrame(Lru.QUICK_SCAN);
@@ -507,7 +556,7 @@ public final class BufferPool implements AutoCloseable {
       frameWaits.increment();
       round = cleaning.awaitRound();
       // While pages cannot be written, reads must use any clean frame.
-      frame = takeFrame(round == Round.CLEANED ? Lru.QUICK_SCAN : frames.length);
+      frame = takeFrame(round == Round.CLEANED ? Lru.QUICK_SCAN : frames.count());
     }
     if (frame == null) {
       cleaning.requireHealthy();
@@ -541,14 +590,12 @@ public final class BufferPool implements AutoCloseable {
     Tablespace space = tablespaces.forget(spaceId);
     loader.spaceDropped(spaceId);
     long pages = table.forgetSpace(spaceId);
-    if (pages < frames.length) {
+    if (pages < frames.count()) {
       for (int pageNo = 0; pageNo < pages; pageNo++) {
         discardIfIn(spaceId, table.findLocked(PageId.of(spaceId, pageNo)));
       }
     } else {
-      for (Frame frame : frames) {
-        discardIfIn(spaceId, frame);
-      }
+      frames.forEach(frame -> discardIfIn(spaceId, frame));
     }
     try {
       if (unlink) {
@@ -582,6 +629,9 @@ public final class BufferPool implements AutoCloseable {
   public void close() {
     readAhead.close();
     pending.close();
-    arena.close();
+    closed = true;
+    synchronized (resizing) {
+      arena.close();
+    }
   }
 }

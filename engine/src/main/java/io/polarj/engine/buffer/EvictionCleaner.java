@@ -29,7 +29,7 @@ final class EvictionCleaner implements AutoCloseable {
 
   private final Lru lru;
   private final IntSupplier freeFrames;
-  private final int marginFrames;
+  private final IntSupplier frames;
   private final PageCleaner cleaner;
   private final BackgroundThreads threads;
   private final BackgroundThread thread;
@@ -38,22 +38,30 @@ final class EvictionCleaner implements AutoCloseable {
   private final AtomicReference<CompletableFuture<Round>> request = new AtomicReference<>();
 
   EvictionCleaner(
-      Lru lru, int frames, IntSupplier freeFrames, PageCleaner cleaner, BackgroundThreads threads) {
+      Lru lru,
+      IntSupplier frames,
+      IntSupplier freeFrames,
+      PageCleaner cleaner,
+      BackgroundThreads threads) {
     this.lru = lru;
     this.freeFrames = freeFrames;
-    this.marginFrames = frames / 8;
+    this.frames = frames;
     this.cleaner = cleaner;
     this.threads = threads;
     this.thread = threads.essential("eviction-cleaner", this::clean);
     thread.start();
   }
 
+  private int marginFrames() {
+    return frames.getAsInt() / 8;
+  }
+
   private int shortage() {
-    return marginFrames - freeFrames.getAsInt() - lru.coldCount();
+    return marginFrames() - freeFrames.getAsInt() - lru.coldCount();
   }
 
   private boolean isDue() {
-    return shortage() > Math.min(PageCleaner.MIN_BATCH, marginFrames / 2);
+    return shortage() > Math.min(PageCleaner.MIN_BATCH, marginFrames() / 2);
   }
 
   /** Call it before taking a frame. */

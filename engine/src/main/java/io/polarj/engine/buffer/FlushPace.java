@@ -1,5 +1,7 @@
 package io.polarj.engine.buffer;
 
+import java.util.function.IntSupplier;
+
 /**
  * Decides how many of the oldest dirty pages the {@link Flusher} writes. Not thread-safe.
  *
@@ -22,7 +24,7 @@ final class FlushPace {
   private static final int DOUBLINGS = 16;
 
   private final long targetAge;
-  private final int targetDirty;
+  private final IntSupplier targetDirty;
   private long lastLsn;
   private long periodLsn;
   private long periodNanos;
@@ -32,7 +34,7 @@ final class FlushPace {
    * @param targetAge the bytes of redo after which a change should have been flushed
    * @param targetDirty the number of pages that may be dirty
    */
-  FlushPace(long targetAge, int targetDirty, long newestLsn, long nowNanos) {
+  FlushPace(long targetAge, IntSupplier targetDirty, long newestLsn, long nowNanos) {
     this.targetAge = targetAge;
     this.targetDirty = targetDirty;
     this.lastLsn = newestLsn;
@@ -51,7 +53,7 @@ final class FlushPace {
       periodNanos = nowNanos;
     }
     due = Math.min(due, dirty);
-    return Math.max((int) due, dirty - targetDirty);
+    return Math.max((int) due, dirty - targetDirty.getAsInt());
   }
 
   void written(int pages) {

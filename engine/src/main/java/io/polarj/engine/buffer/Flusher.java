@@ -30,11 +30,10 @@ public final class Flusher implements AutoCloseable {
     this.pool = pool;
     this.cleaner = cleaner;
     this.log = log;
-    int targetDirty = Math.max(1, (int) ((long) pool.frameCount() * dirtyPercent / 100));
     this.pace =
         new FlushPace(
             cleaner.targetAgeBytes(maxCheckpointAge),
-            targetDirty,
+            () -> Math.max(1, (int) ((long) pool.frameCount() * dirtyPercent / 100)),
             log.newestLsn(),
             System.nanoTime());
     this.evictionCleaner = pool.startCleaning(cleaner, log.threads());

@@ -24,8 +24,11 @@ public final class Frame {
     }
   }
 
-  final MemorySegment memory;
-  final MemorySegment readOnly;
+  // These change only while the frame cannot be fixed; see FrameSlots.
+  MemorySegment memory;
+  MemorySegment readOnly;
+  int slot;
+
   final StampedLock latch = new StampedLock();
   volatile long pageId = PageId.NONE;
   private volatile int fixes = -1;
@@ -120,6 +123,14 @@ public final class Frame {
    */
   void open(int count) {
     fixes = count;
+  }
+
+  /** Moves the page into the memory of a free frame, between {@link #tryTake} and {@link #open}. */
+  void moveInto(Frame free) {
+    free.memory.copyFrom(memory);
+    memory = free.memory;
+    readOnly = free.readOnly;
+    slot = free.slot;
   }
 
   boolean dirty() {

@@ -26,7 +26,7 @@ final class Lru {
   private final Frame young = new Frame(java.lang.foreign.MemorySegment.NULL);
   private final Frame aged = new Frame(java.lang.foreign.MemorySegment.NULL);
   private final Frame cold = new Frame(java.lang.foreign.MemorySegment.NULL);
-  private final int movesBeforeRefresh;
+  private volatile int movesBeforeRefresh;
   private int youngCount;
   private int oldCount;
   private volatile int coldCount;
@@ -37,11 +37,15 @@ final class Lru {
   private Frame walkNext;
 
   Lru(int frames) {
-    movesBeforeRefresh = Math.max(1, frames / 4);
+    resize(frames);
     for (Frame list : List.of(young, aged, cold)) {
       list.lruNext = list;
       list.lruPrevious = list;
     }
+  }
+
+  void resize(int frames) {
+    movesBeforeRefresh = Math.max(1, frames / 4);
   }
 
   void touch(Frame frame) {

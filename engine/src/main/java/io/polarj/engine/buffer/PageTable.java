@@ -14,25 +14,52 @@ final class PageTable {
   private static final int LOCKS = 64;
   private static final int MAX_STEPS = 64;
 
-  private final AtomicReferenceArray<Frame> heads;
-  private final Object[] locks = new Object[LOCKS];
-  private final int shift;
+  /** A lock, and the array that holds its consecutive chains. */
+  private static final class Stripe {
+    AtomicReferenceArray<Frame> heads;
+  }
+
+  private final Stripe[] stripes = new Stripe[LOCKS];
+
+  /** For lock-free lookups. The stripes leave it one by one while the table grows. */
+  private volatile AtomicReferenceArray<Frame> heads = new AtomicReferenceArray<>(LOCKS);
 
   /** For each tablespace, a page number above all that have been inserted. */
   private final Map<Integer, Long> spaceEnds = new ConcurrentHashMap<>();
 
-  PageTable(int frames) {
-    int size = Math.max(LOCKS, Integer.highestOneBit(Math.max(1, frames)) * 2);
-    heads = new AtomicReferenceArray<>(size);
-    shift = Long.SIZE - Integer.numberOfTrailingZeros(size);
+  PageTable() {
     for (int i = 0; i < LOCKS; i++) {
-      locks[i] = new Object();
+      stripes[i] = new Stripe();
+      stripes[i].heads = heads;
     }
   }
 
-  private int chain(long pageId) {
-    long h = pageId * 0x9E3779B97F4A7C15L;
-    return (int) (h >>> shift);
+  /** Provides chains for that many frames. One thread at a time. */
+  void growFor(int frames) {
+    int size = Integer.highestOneBit(frames) * 2;
+    if (size <= heads.length()) {
+      return;
+    }
+    AtomicReferenceArray<Frame> larger = new AtomicReferenceArray<>(size);
+    int chains = heads.length() / LOCKS;
+    for (int i = 0; i < LOCKS; i++) {
+      Stripe stripe = stripes[i];
+      synchronized (stripe) {
+        for (int chain = i * chains; chain < (i + 1) * chains; chain++) {
+          for (Frame frame = heads.get(chain), next; frame != null; frame = next) {
+            next = frame.hashNext;
+            frame.hashNext = larger.getAndSet(hash(frame.pageId, size), frame);
+          }
+        }
+        stripe.heads = larger;
+      }
+    }
+    heads = larger;
+  }
+
+  /** Takes the highest bits, so that a page keeps its stripe at every size. */
+  private static int hash(long pageId, int size) {
+    return (int) ((((pageId * 0x9E3779B97F4A7C15L) >>> 32) * size) >>> 32);
   }
 
   /**
@@ -40,7 +67,8 @@ final class PageTable {
    * definitive.
    */
   Frame find(long pageId) {
-    Frame frame = heads.get(chain(pageId));
+    AtomicReferenceArray<Frame> all = heads;
+    Frame frame = all.get(hash(pageId, all.length()));
     for (int steps = 0; frame != null && steps < MAX_STEPS; steps++) {
       if (frame.pageId == pageId) {
         return frame;
@@ -52,14 +80,15 @@ final class PageTable {
 
   /** Returns the page's frame, or null if it is definitely not cached. */
   Frame findLocked(long pageId) {
-    int chain = chain(pageId);
-    synchronized (locks[chain % LOCKS]) {
-      return scan(chain, pageId);
+    Stripe stripe = stripes[hash(pageId, LOCKS)];
+    synchronized (stripe) {
+      int chain = hash(pageId, stripe.heads.length());
+      return scan(stripe.heads.get(chain), pageId);
     }
   }
 
-  private Frame scan(int chain, long pageId) {
-    Frame frame = heads.get(chain);
+  private static Frame scan(Frame head, long pageId) {
+    Frame frame = head;
     while (frame != null && frame.pageId != pageId) {
       frame = frame.hashNext;
     }
@@ -72,26 +101,28 @@ final class PageTable {
     if (end > spaceEnds.getOrDefault(PageId.space(pageId), 0L)) {
       spaceEnds.merge(PageId.space(pageId), end, Math::max);
     }
-    int chain = chain(pageId);
-    synchronized (locks[chain % LOCKS]) {
-      Frame present = scan(chain, pageId);
+    Stripe stripe = stripes[hash(pageId, LOCKS)];
+    synchronized (stripe) {
+      int chain = hash(pageId, stripe.heads.length());
+      Frame present = scan(stripe.heads.get(chain), pageId);
       if (present != null) {
         return present;
       }
       fresh.pageId = pageId;
-      fresh.hashNext = heads.get(chain);
+      fresh.hashNext = stripe.heads.get(chain);
       fresh.open(1);
-      heads.set(chain, fresh);
+      stripe.heads.set(chain, fresh);
       return null;
     }
   }
 
   void remove(Frame frame, long pageId) {
-    int chain = chain(pageId);
-    synchronized (locks[chain % LOCKS]) {
-      Frame at = heads.get(chain);
+    Stripe stripe = stripes[hash(pageId, LOCKS)];
+    synchronized (stripe) {
+      int chain = hash(pageId, stripe.heads.length());
+      Frame at = stripe.heads.get(chain);
       if (at == frame) {
-        heads.set(chain, frame.hashNext);
+        stripe.heads.set(chain, frame.hashNext);
         return;
       }
       while (at.hashNext != frame) {

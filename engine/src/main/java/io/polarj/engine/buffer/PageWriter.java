@@ -12,6 +12,7 @@ import io.polarj.pfs.file.SectorSet;
 import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.Uninterruptible;
 import io.polarj.platform.memory.IoArena;
+import io.polarj.platform.memory.LazyMemory;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -47,7 +48,6 @@ final class PageWriter implements PageCleaner {
   private final LogWriter log;
   private final FlushBound bound;
   private final IoArena arena = new IoArena();
-  private final int batchPages;
   private final MemorySegment evictionStaging;
   private final MemorySegment backgroundStaging;
   private final LongAdder pagesWritten = new LongAdder();
@@ -61,13 +61,16 @@ final class PageWriter implements PageCleaner {
     this.tablespaces = tablespaces;
     this.log = log;
     this.bound = bound;
-    this.batchPages = Math.clamp(pool.frameCount() / 16, 2 * MIN_BATCH, MAX_BATCH);
-    this.backgroundStaging = staging(batchPages);
-    this.evictionStaging = staging(batchPages);
+    this.backgroundStaging = staging();
+    this.evictionStaging = staging();
   }
 
-  private MemorySegment staging(int pages) {
-    return arena.allocate((long) pages * PageLayout.PAGE_BYTES, 4096);
+  private int batchPages() {
+    return Math.clamp(pool.frameCount() / 16, 2 * MIN_BATCH, MAX_BATCH);
+  }
+
+  private MemorySegment staging() {
+    return LazyMemory.allocate(arena, (long) MAX_BATCH * PageLayout.PAGE_BYTES);
   }
 
   /** A page that is flushed early must be flushed again, so it waits for half of the limit. */
@@ -94,7 +97,7 @@ final class PageWriter implements PageCleaner {
   @Override
   public synchronized int cleanOldest(long belowLsn, int maxPages) {
     List<Frame> fixed = new ArrayList<>();
-    flushList.collect(fixed, Math.min(batchPages, maxPages), belowLsn);
+    flushList.collect(fixed, Math.min(batchPages(), maxPages), belowLsn);
     return write(fixed, backgroundStaging, true);
   }
 
@@ -102,7 +105,7 @@ final class PageWriter implements PageCleaner {
   public int cleanNow(List<Frame> frames) {
     List<Frame> fixed = new ArrayList<>(frames.size());
     for (Frame frame : frames) {
-      if (fixed.size() < batchPages && frame.tryFix()) {
+      if (fixed.size() < batchPages() && frame.tryFix()) {
         fixed.add(frame);
       }
     }

@@ -7,6 +7,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.PageId;
 import io.polarj.platform.loop.Uninterruptible;
 import io.polarj.platform.memory.IoArena;
+import io.polarj.platform.memory.LazyMemory;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
@@ -20,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,11 +42,12 @@ final class ReadAhead implements AutoCloseable {
   /** A preload sorts this many pages at a time, so that the hottest still come first. */
   private static final int PRELOAD_SORTED_PAGES = 8192;
 
+  private static final long MAX_YIELD_NANOS = 50_000_000L;
+
   private final BufferPool pool;
   private final PageLoader loader;
 
   private final IoArena arena;
-  private final int runPages;
   private final ThreadPoolExecutor threads;
   private final Queue<MemorySegment> buffers = new ConcurrentLinkedQueue<>();
   final LongAdder pages = new LongAdder();
@@ -55,7 +58,6 @@ final class ReadAhead implements AutoCloseable {
     this.loader = loader;
 
     this.arena = arena;
-    this.runPages = Math.clamp(pool.frameCount() / (4 * THREADS), 1, Tablespace.MAX_REQUEST_PAGES);
     this.threads =
         new ThreadPoolExecutor(
             THREADS,
@@ -88,17 +90,24 @@ final class ReadAhead implements AutoCloseable {
   /** Loads any number of pages on one thread. It evicts nothing, and ends when the pool is full. */
   void preload(long[] pageIds) {
     threads.execute(() -> {
-      for (int from = 0; from < pageIds.length; from += PRELOAD_SORTED_PAGES) {
-        int to = Math.min(pageIds.length, from + PRELOAD_SORTED_PAGES);
+      int count = Math.min(pageIds.length, pool.frameCount());
+      for (int from = 0; from < count; from += PRELOAD_SORTED_PAGES) {
+        int to = Math.min(count, from + PRELOAD_SORTED_PAGES);
         forEachRun(Arrays.copyOfRange(pageIds, from, to), this::loadIntoFreeFrames);
       }
     });
   }
 
+  /** Yields to sessions that miss, by pausing for as long as the read took. */
   private void loadIntoFreeFrames(long[] run) {
     try {
       if (!threads.isShutdown() && pool.hasFreeFrames(run.length) && pool.hasTablespace(run[0])) {
+        long misses = pool.reads();
+        long start = System.nanoTime();
         load(run);
+        if (pool.reads() > misses) {
+          LockSupport.parkNanos(Math.min(System.nanoTime() - start, MAX_YIELD_NANOS));
+        }
       }
     } catch (EngineException e) {
       LOG.debug("preloading of page {} was skipped", PageId.toString(run[0]), e);
@@ -107,6 +116,7 @@ final class ReadAhead implements AutoCloseable {
 
   /** Sorts the array, and cuts it into runs that one request can read. */
   private void forEachRun(long[] pageIds, Consumer<long[]> action) {
+    int runPages = Math.clamp(pool.frameCount() / (4 * THREADS), 1, Tablespace.MAX_REQUEST_PAGES);
     Arrays.sort(pageIds);
     for (int from = 0, to = 1; from < pageIds.length; to++) {
       if (to == pageIds.length
@@ -121,7 +131,7 @@ final class ReadAhead implements AutoCloseable {
   private void load(long[] run) {
     MemorySegment buffer = buffers.poll();
     if (buffer == null) {
-      buffer = arena.allocate((long) runPages * PAGE_BYTES, 4096);
+      buffer = LazyMemory.allocate(arena, (long) Tablespace.MAX_REQUEST_PAGES * PAGE_BYTES);
     }
     List<Load> loads = new ArrayList<>(run.length);
     try {

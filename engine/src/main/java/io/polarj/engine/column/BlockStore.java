@@ -1,6 +1,6 @@
 package io.polarj.engine.column;
 
-import io.polarj.platform.memory.LazyMemory;
+import io.polarj.platform.memory.CacheMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -18,18 +18,33 @@ final class BlockStore implements AutoCloseable {
   private static final int PAGE_BYTES = 4096;
 
   private final Arena arena = Arena.ofShared();
-  private final MemorySegment memory;
-  private final int capacity;
+  private final CacheMemory memory = new CacheMemory(arena, BLOCK_BYTES);
+  private volatile int capacity;
   private int[] released = {};
   private int releasedCount;
 
-  /** The blocks from this one on have never been used. */
+  /** The blocks from this one on are free, and take no memory. */
   private int untouched;
 
   BlockStore(long bytes) {
+    capacity = capacityFor(bytes);
+  }
+
+  static int capacityFor(long bytes) {
     long whole = Math.min(bytes, (long) Integer.MAX_VALUE * BLOCK_BYTES) / PAGE_BYTES * PAGE_BYTES;
-    capacity = (int) (whole / BLOCK_BYTES);
-    memory = whole == 0 ? MemorySegment.NULL : LazyMemory.allocateHuge(arena, whole);
+    return (int) (whole / BLOCK_BYTES);
+  }
+
+  /** The blocks beyond the new capacity must be free. */
+  void resize(int blocks) {
+    capacity = blocks;
+    if (untouched > blocks) {
+      released =
+          Arrays.stream(released, 0, releasedCount).filter(block -> block < blocks).toArray();
+      releasedCount = released.length;
+      untouched = blocks;
+      memory.discardFrom(blocks);
+    }
   }
 
   /** At least one, which also accounts for the heap that a resident takes. */
@@ -64,7 +79,7 @@ final class BlockStore implements AutoCloseable {
   void write(int[] blocks, byte[] bytes) {
     for (int i = 0, at = 0; at < bytes.length; i++, at += BLOCK_BYTES) {
       int length = Math.min(BLOCK_BYTES, bytes.length - at);
-      MemorySegment.copy(bytes, at, memory, ValueLayout.JAVA_BYTE, offset(blocks[i]), length);
+      MemorySegment.copy(bytes, at, memory.slot(blocks[i]), ValueLayout.JAVA_BYTE, 0, length);
     }
   }
 
@@ -72,13 +87,9 @@ final class BlockStore implements AutoCloseable {
     byte[] bytes = new byte[length];
     for (int i = 0, at = 0; at < length; i++, at += BLOCK_BYTES) {
       int part = Math.min(BLOCK_BYTES, length - at);
-      MemorySegment.copy(memory, ValueLayout.JAVA_BYTE, offset(blocks[i]), bytes, at, part);
+      MemorySegment.copy(memory.slot(blocks[i]), ValueLayout.JAVA_BYTE, 0, bytes, at, part);
     }
     return bytes;
-  }
-
-  private static long offset(int block) {
-    return (long) block * BLOCK_BYTES;
   }
 
   @Override

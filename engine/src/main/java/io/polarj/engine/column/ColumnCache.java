@@ -5,6 +5,7 @@ import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.trx.RowChangeListener;
 import io.polarj.engine.trx.Transactions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -235,6 +236,20 @@ public final class ColumnCache implements RowChangeListener, AutoCloseable {
     if (table != null) {
       List.copyOf(table.ranges.values()).forEach(this::remove);
     }
+  }
+
+  /** Evicts the residents that have a block beyond the new size. */
+  public synchronized void resize(long bytes) {
+    int capacity = BlockStore.capacityFor(bytes);
+    if (closed || capacity == store.capacity()) {
+      return;
+    }
+    for (Resident resident : List.copyOf(residents)) {
+      if (Arrays.stream(resident.blocks).anyMatch(block -> block >= capacity)) {
+        remove(resident);
+      }
+    }
+    store.resize(capacity);
   }
 
   public long capacityBytes() {

@@ -41,7 +41,7 @@ public final class LsmShrinker implements AutoCloseable {
   private final PrimaryComponents components;
   private final QuietRebuilds rebuilds;
   private final Predicate<TableDef> refreshesStatistics;
-  private final long memtableBytes;
+  private final LsmSizes sizes;
   private final BackgroundThread thread;
   private final AtomicBoolean started = new AtomicBoolean();
 
@@ -57,7 +57,7 @@ public final class LsmShrinker implements AutoCloseable {
     this.components = components;
     this.rebuilds = rebuilds;
     this.refreshesStatistics = refreshesStatistics;
-    this.memtableBytes = sizes.memtableBytes();
+    this.sizes = sizes;
     thread = components.kernel.threads().retrying("lsm-shrink", this::step);
   }
 
@@ -102,7 +102,7 @@ public final class LsmShrinker implements AutoCloseable {
 
   private boolean isDue(TableFile file, SpaceUse earlier) {
     StoredTable table = components.catalog.view().byId().get(file.tableId());
-    long minFreeBytes = memtableBytes / 2;
+    long minFreeBytes = sizes.memtableBytes() / 2;
     if (table == null || !isCandidate(table) || file.bytes() < minFreeBytes) {
       return false;
     }
@@ -117,7 +117,9 @@ public final class LsmShrinker implements AutoCloseable {
       return false;
     }
     long workingBytes =
-        use.equals(earlier) ? 0 : WORKING_MEMTABLES * memtableBytes * table.indexes().size();
+        use.equals(earlier)
+            ? 0
+            : WORKING_MEMTABLES * sizes.memtableBytes() * table.indexes().size();
     long surplusBytes = use.freeBytes() - workingBytes;
     return surplusBytes >= Math.max(minFreeBytes, use.usedBytes() / 2)
         && volumeFreeBytes() >= 2 * use.usedBytes();

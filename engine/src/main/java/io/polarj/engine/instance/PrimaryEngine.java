@@ -19,6 +19,7 @@ import io.polarj.engine.api.TableFile;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.binlog.PrimaryBinlog;
+import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
@@ -226,6 +227,13 @@ public final class PrimaryEngine implements ForwardedDdl {
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
     return components.storageReports().lsmIndexes(tables.lsmTrees());
+  }
+
+  @Override
+  public boolean resizeCaches(long bufferPoolBytes, long columnCacheBytes) {
+    components.columnCache.resize(columnCacheBytes);
+    tables.lsmTrees().followBufferPool(bufferPoolBytes);
+    return kernel.pool().resize(BufferPool.framesFor(bufferPoolBytes));
   }
 
   @Override

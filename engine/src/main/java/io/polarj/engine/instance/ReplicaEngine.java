@@ -15,6 +15,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.TableFile;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.binlog.ReplicaBinlog;
+import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
 import io.polarj.engine.clock.ClockRows;
@@ -403,6 +404,13 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
     return new StorageReports(catalog.view(), dictionary::has).lsmIndexes(lsmTrees);
+  }
+
+  @Override
+  public boolean resizeCaches(long bufferPoolBytes, long columnCacheBytes) {
+    columnCache.resize(columnCacheBytes);
+    tables.lsmTrees().followBufferPool(bufferPoolBytes);
+    return kernel.pool().resize(BufferPool.framesFor(bufferPoolBytes));
   }
 
   @Override

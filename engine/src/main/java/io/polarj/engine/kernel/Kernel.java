@@ -17,7 +17,6 @@ import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
 import io.polarj.engine.mtr.TreeLatches;
-import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
 import io.polarj.engine.recovery.CheckpointParticipant;
@@ -168,7 +167,7 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     long recoveredLsn = tail.lsn();
     appender = tail.append(checkpoint.epoch());
     log = new LogWriter(appender, settings.logBufferBytes());
-    int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
+    int frames = BufferPool.framesFor(settings.bufferPoolBytes());
     pool =
         new BufferPool(
             frames,

@@ -14,7 +14,6 @@ import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.PageHooks;
 import io.polarj.engine.mtr.PageMtr;
 import io.polarj.engine.mtr.TreeLatches;
-import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.recovery.AppliedRedo;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.recovery.CheckpointFile;
@@ -88,7 +87,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     tablespaces = pages.tablespaces();
     pending = settings.newPendingRedo();
     applied = new AppliedRedo(pending);
-    int frames = (int) Math.max(16, settings.bufferPoolBytes() / PageLayout.PAGE_BYTES);
+    int frames = BufferPool.framesFor(settings.bufferPoolBytes());
     versions = new PageVersions(checkpoint.lsn(), this::appliedLsn);
     pool = new BufferPool(frames, pages, versions, pending, 0);
     timelines = checkpoint.timelines();

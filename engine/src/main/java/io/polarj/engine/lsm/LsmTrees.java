@@ -68,6 +68,14 @@ public final class LsmTrees implements AutoCloseable {
     this.maintenance = maintenance;
   }
 
+  /** Scales the memtables and the caches. One thread at a time. */
+  public void followBufferPool(long poolBytes) {
+    if (sizes.follow(poolBytes)) {
+      cache.resize(sizes.blockCacheBytes());
+      indexes.resize(sizes.indexCacheBytes());
+    }
+  }
+
   /** The one object for that tree on this node. */
   public LsmTree open(int spaceId, int rootPageNo, long indexId, RecordFormat format) {
     indexIdsBySpace.computeIfAbsent(spaceId, _ -> ConcurrentHashMap.newKeySet()).add(indexId);

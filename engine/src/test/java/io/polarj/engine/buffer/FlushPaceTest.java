@@ -16,7 +16,7 @@ class FlushPaceTest {
   private static final long TARGET_AGE = (long) TICKS_PER_AGE * CHANGES_PER_TICK * CHANGE_BYTES;
   private static final int TARGET_DIRTY = 50_000;
 
-  private final FlushPace pace = new FlushPace(TARGET_AGE, TARGET_DIRTY, 0, 0);
+  private final FlushPace pace = new FlushPace(TARGET_AGE, () -> TARGET_DIRTY, 0, 0);
 
   /** Page to oldest modification, the oldest first. */
   private final SequencedMap<Long, Long> dirty = new LinkedHashMap<>();

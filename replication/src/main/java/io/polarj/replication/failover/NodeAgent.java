@@ -14,6 +14,7 @@ import io.polarj.polarctrl.topology.TopologyMessage;
 import io.polarj.polarctrl.topology.TopologyMessage.MemberHeartbeat;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.replication.ReplicationSettings;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -151,6 +152,17 @@ public final class NodeAgent {
   /** This node with its current client address. Thread-safe. */
   public Member self() {
     return self;
+  }
+
+  /** The nodes on this node's host, as far as they are known. Thread-safe. */
+  public List<Member> hostMembers() {
+    TopologyView known = view;
+    String address = self().replicationAddress().host();
+    return known == null
+        ? List.of()
+        : known.topology().members().stream()
+            .filter(member -> member.replicationAddress().host().equals(address))
+            .toList();
   }
 
   /** Whether PolarCtrl has answered within that time. Thread-safe. */

@@ -289,6 +289,12 @@ final class LeasedEngine implements ReadOnlyEngine {
   }
 
   @Override
+  public boolean resizeCaches(long bufferPoolBytes, long columnCacheBytes) {
+    ReplicaInstance now = current.get();
+    return now == null || now.engine().resizeCaches(bufferPoolBytes, columnCacheBytes);
+  }
+
+  @Override
   public HotPages hotPages() {
     ReplicaInstance now = current.get();
     return now == null ? HotPages.NONE : now.engine().hotPages();

@@ -6,6 +6,7 @@ import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.HostMemory;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
@@ -107,8 +108,8 @@ public record ClusterStart(
       MemoryPlan.requireProcessHeap(plan.settings());
     }
     MemoryPlan memory = MemoryPlan.of(plan, processes);
-    memory.requireFits(MemoryPlan.hostBytes(), heapBytes);
-    memory.warnings(MemoryPlan.hostBytes(), heapBytes).forEach(LOG::warn);
+    memory.requireFits(HostMemory.totalBytes(), heapBytes);
+    memory.warnings(HostMemory.totalBytes(), heapBytes).forEach(LOG::warn);
     DescriptorLimit.warning(plan, processes).ifPresent(LOG::warn);
     Founding.checkFounder(plan, standby);
     return plan;

@@ -1,12 +1,13 @@
 package io.polarj.server.cluster;
 
-import com.sun.management.OperatingSystemMXBean;
+import static io.polarj.server.config.HostMemory.POOL_BYTES_PER_HEAP_BYTE;
+import static io.polarj.server.config.HostMemory.heapForPools;
+
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,8 +20,6 @@ import java.util.List;
  * @param baseHeapBytes the heaps, without the pools' frame descriptors
  */
 record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
-  /** A frame of 16 KiB has about 256 bytes of objects in the heap. */
-  private static final int POOL_BYTES_PER_HEAP_BYTE = 64;
 
   private static final long MIN_PROCESS_HEAP_BYTES = 8 << 20;
 
@@ -34,17 +33,6 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
             + replicas * settings.get(DatabaseKeys.REPLICA_BUFFER_POOL_SIZE),
         replicas * settings.get(DatabaseKeys.REDO_PENDING_MEMORY),
         heaps * settings.processHeap());
-  }
-
-  /** The memory of the host, or the limit of this process's cgroup if that is lower. */
-  static long hostBytes() {
-    return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-        .getTotalMemorySize();
-  }
-
-  /** The frame descriptors may fill a quarter of this, because queries can take half of a heap. */
-  static long heapForPools(long poolBytes) {
-    return 4 * poolBytes / POOL_BYTES_PER_HEAP_BYTE;
   }
 
   /** Refuses pools whose frame descriptors, even at half of their usual size, cannot be created. */

@@ -1,6 +1,7 @@
 package io.polarj.server.cluster;
 
 import io.polarj.logstore.page.PageSettings;
+import io.polarj.server.config.HostMemory;
 import io.polarj.server.config.Settings;
 import io.polarj.storage.store.DiskOptions;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ record RoleJvmOptions(
                 + settings.replicaEngine().bufferPoolBytes()
             : 0;
     long base = settings.processHeap();
-    long heap = base + dataHeap(spec) + MemoryPlan.heapForPools(pools);
+    long heap = base + dataHeap(spec) + HostMemory.heapForPools(pools);
     String limit = "-Xmx" + mebibytes(heap);
     String direct = "-XX:MaxDirectMemorySize=" + mebibytes(pools + base + (512L << 20));
     // Queries can fill half of a node's heap, and a serial collection of that outlasts its lease.

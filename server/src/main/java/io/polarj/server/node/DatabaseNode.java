@@ -66,7 +66,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final LocalReplica replica;
   private final NodeAgent agent;
   private final Reporter reporter;
-  private final HotPageFile hotPages;
+  private final NodeCaches caches;
   private final ScheduledExecutorService worker;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private volatile Runnable stopLinks = () -> {};
@@ -126,10 +126,15 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("node-" + name).factory());
     reporter = new Reporter(node.loop(), polarCtrl, cluster.clusterId(), this::report);
-    hotPages =
-        new HotPageFile(
+    front
+        .globals()
+        .limitCaches((current, wanted) ->
+            CacheBudget.now(settings, agent.hostMembers()).refusal(current, wanted));
+    caches =
+        new NodeCaches(
+            front.globals(),
             node.dataDirectory().resolve("hot-pages").resolve(name),
-            () -> currentServer().map(server -> server.context().services().engine()));
+            this::servingEngines);
   }
 
   /** Creates a node, and the volume if this is node 0 of a new cluster. */
@@ -163,7 +168,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     PeriodicTask.start(
         worker, this::maintain, MAINTENANCE_MILLIS, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
     Await.done("starting " + name, ready, START_LIMIT);
-    hotPages.start();
+    caches.start();
   }
 
   Address sqlAddress() {
@@ -202,6 +207,14 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private Optional<MySqlServer> currentServer() {
     return Optional.ofNullable(server(Endpoint.PRIMARY))
         .or(() -> Optional.ofNullable(replica.server()));
+  }
+
+  private List<NodeCaches.Serving> servingEngines() {
+    Optional<NodeCaches.Serving> writer =
+        Optional.ofNullable(term)
+            .filter(now -> now.server() != null)
+            .map(now -> new NodeCaches.Serving(now.service().engine(), now.access().fileSystem()));
+    return Stream.concat(writer.stream(), replica.serving().stream()).toList();
   }
 
   private Optional<PfsVolume> writtenVolume() {
@@ -407,7 +420,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   @Override
   public void close() {
     stopping = true;
-    hotPages.close();
+    caches.close();
     if (ready.state() == Future.State.SUCCESS) {
       attempt(
           "move its clients away",

@@ -135,6 +135,13 @@ public final class LocalReplica {
     return now != null && hasServed ? now.server() : null;
   }
 
+  /** Present under the same condition as {@link #server}. */
+  Optional<NodeCaches.Serving> serving() {
+    return Optional.ofNullable(running)
+        .filter(_ -> hasServed)
+        .map(now -> new NodeCaches.Serving(now.replica().engine(), now.access().fileSystem()));
+  }
+
   private Optional<ReplicationSource> source(ReplicaNode replica) {
     ReplicaStatus status = replica.status();
     int source = NodeSpec.numberOf(primary.name());

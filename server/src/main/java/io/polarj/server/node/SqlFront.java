@@ -22,6 +22,7 @@ import io.polarj.sql.exec.ReplicationSource;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.StandbyEndpoint;
+import io.polarj.sql.metadata.variable.CacheVariables;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
 import io.polarj.sql.metadata.variable.Variables;
@@ -74,6 +75,11 @@ final class SqlFront {
     globals.define("server_id", node.serverId(node.spec().number()));
     globals.define("server_uuid", node.serverUuid(node.spec().number()));
     defineFacts(settings);
+    globals.define(CacheVariables.PRIMARY_POOL.name(), settings.get(DatabaseKeys.BUFFER_POOL_SIZE));
+    globals.define(
+        CacheVariables.REPLICA_POOL.name(), settings.get(DatabaseKeys.REPLICA_BUFFER_POOL_SIZE));
+    globals.define(
+        CacheVariables.COLUMN_CACHE.name(), settings.get(DatabaseKeys.COLUMN_CACHE_SIZE));
     globals.define("max_connections", (long) settings.maxConnections());
     globals.define("innodb_lock_wait_timeout", (long) settings.primaryEngine().lockWaitSeconds());
     globals.define(
@@ -115,12 +121,15 @@ final class SqlFront {
     globals.define("require_secure_transport", settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT));
   }
 
+  GlobalVariables globals() {
+    return globals;
+  }
+
   /** The read-only variables that describe this node. */
   private void defineFacts(Settings settings) {
     Path data = node.dataDirectory().toAbsolutePath();
     EngineConfig engine = settings.primaryEngine(data);
     Map.of(
-            "innodb_buffer_pool_size", engine.bufferPoolBytes(),
             "innodb_buffer_pool_chunk_size", engine.bufferPoolBytes(),
             "innodb_log_buffer_size", (long) engine.logBufferBytes(),
             "innodb_log_file_size", engine.redoFileBytes(),

@@ -4,6 +4,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.metadata.variable.CacheVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import io.polarj.sql.metadata.variable.VariableCatalog;
 import java.util.ArrayDeque;
@@ -11,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The variables and the AES arguments that release 0.4 lacks. See {@link StoredDefinitions}. */
+/** The variables and the AES arguments that older releases lack. See {@link StoredDefinitions}. */
 @NullMarked
 final class StoredSettings {
   /** The commas within one pair of parentheses. */
@@ -25,10 +26,15 @@ final class StoredSettings {
       boolean assigned = tokens.get(i + 1).isOperator("=") || tokens.get(i + 1).isOperator(":=");
       if (token.kind() == TokenKind.SYSTEM_VARIABLE || (token.isName() && assigned)) {
         VariableCatalog.find(token.text().substring(token.text().indexOf('.') + 1))
-            .filter(SystemVariable::isNew)
-            .ifPresent(variable ->
-                engine.requireFormat(FormatLevel.V0_5, "A stored program that uses " + variable));
+            .ifPresent(variable -> requireKnown(variable, engine));
       }
+    }
+  }
+
+  private static void requireKnown(SystemVariable<?> variable, Engine engine) {
+    if (variable.isNew() || CacheVariables.NEW_IN_0_6.contains(variable)) {
+      FormatLevel level = variable.isNew() ? FormatLevel.V0_5 : FormatLevel.V0_6;
+      engine.requireFormat(level, "A stored program that uses " + variable);
     }
   }
 

@@ -166,6 +166,20 @@ class ColumnCacheTest {
     return writers;
   }
 
+  @Test
+  void aResizedCacheKeepsItsLimitAndItsAnswers() throws IOException {
+    start(CONFIG.withColumnCacheBytes(0), "");
+    for (int round = 0; round < 40; round++) {
+      long bytes = 4096L * random.nextInt(40);
+      primary.resizeCaches(CONFIG.bufferPoolBytes(), bytes);
+      assertThat(counter(primary, "size")).isEqualTo(bytes);
+      assertThat(counter(primary, "bytes")).isBetween(0L, bytes);
+      assertSameRows(db, query("t"));
+      assertSameRows(db, query("t"));
+    }
+    assertThat(counter(primary, "hits")).isPositive();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "ENGINE = XENGINE", "PARTITION BY HASH (id DIV 3) PARTITIONS 2"})
   void everyReaderGetsItsOwnRows(String options) throws IOException {

@@ -3,6 +3,8 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.platform.FormatLevel;
+import io.polarj.sql.metadata.variable.CacheVariables;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.metadata.variable.PersistedVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -11,6 +13,7 @@ import io.polarj.sql.metadata.variable.VariableScope;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -164,6 +167,28 @@ class GlobalVariablesTest {
     try (SqlClient reader = new SqlClient(server.readOnlyPort, "root")) {
       assertThat(reader.error("SET PERSIST wait_timeout = 5")).isEqualTo(READ_ONLY);
       assertThat(reader.row("SELECT @@global.wait_timeout")).isEqualTo("28800");
+    }
+  }
+
+  @Test
+  void aNodeSkipsAPersistedCacheSizeThatItCannotHold() throws SQLException {
+    assertThat(app.error("SET GLOBAL innodb_buffer_pool_size = 1 << 30")).isEqualTo(1227);
+    root.run("SET PERSIST innodb_buffer_pool_size = 1 << 40, polarj_column_cache_size = 0");
+    GlobalVariables small = new GlobalVariables();
+    small.limitCaches(
+        (_, wanted) -> Optional.of("too large").filter(_ -> wanted.primaryPool() > 1 << 30));
+    small.follow(server.engine.catalog());
+    assertThat(small.values().get(CacheVariables.PRIMARY_POOL)).isEqualTo(512 << 20);
+    assertThat(small.values().get(CacheVariables.COLUMN_CACHE)).isZero();
+  }
+
+  @Test
+  void storedUsesOfTheCacheSizesWaitForTheirFormatLevel(@TempDir Path other) throws Exception {
+    try (ServerFixture old = ServerFixture.start(other, FormatLevel.V0_5);
+        SqlClient admin = new SqlClient(old.port, "root")) {
+      admin.run("SET GLOBAL innodb_buffer_pool_size = 1 << 30");
+      assertThat(admin.error("SET PERSIST innodb_buffer_pool_size = 1 << 30")).isEqualTo(1235);
+      assertThat(admin.error("CREATE PROCEDURE p() DO @@polarj_column_cache_size")).isEqualTo(1235);
     }
   }
 

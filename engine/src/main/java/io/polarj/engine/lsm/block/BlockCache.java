@@ -1,6 +1,6 @@
 package io.polarj.engine.lsm.block;
 
-import io.polarj.platform.memory.LazyMemory;
+import io.polarj.platform.memory.CacheMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -27,6 +27,7 @@ public final class BlockCache {
     final UnsafeBuffer memory;
     long key = EMPTY;
     int length;
+    boolean removed;
     volatile boolean referenced;
 
     Slot(MemorySegment memory) {
@@ -40,7 +41,6 @@ public final class BlockCache {
     }
   }
 
-  private final int capacity;
   private final Map<Long, Slot> cached = new ConcurrentHashMap<>();
   private final AtomicLong nextKey = new AtomicLong();
   private final LongAdder hits = new LongAdder();
@@ -48,11 +48,36 @@ public final class BlockCache {
 
   // Guarded by the monitor.
   private final List<Slot> slots = new ArrayList<>();
-  private MemorySegment memory;
+  private int capacity;
   private int hand;
 
+  /** The slots keep the mapping alive, so a late reader never meets freed memory. */
+  private final CacheMemory memory = new CacheMemory(Arena.ofAuto(), Block.MAX_BYTES);
+
   public BlockCache(long bytes) {
+    resize(bytes);
+  }
+
+  public synchronized void resize(long bytes) {
     capacity = Math.toIntExact(Math.max(1, bytes / Block.MAX_BYTES));
+    if (slots.size() > capacity) {
+      while (slots.size() > capacity) {
+        remove(slots.removeLast());
+      }
+      hand = 0;
+      memory.discardFrom(capacity);
+    }
+  }
+
+  private void remove(Slot slot) {
+    long stamp = slot.latch.writeLock();
+    try {
+      cached.remove(slot.key, slot);
+      slot.key = EMPTY;
+      slot.removed = true;
+    } finally {
+      slot.latch.unlockWrite(stamp);
+    }
   }
 
   /** Returns the first of that many keys that have never been used. */
@@ -105,6 +130,9 @@ public final class BlockCache {
     Slot slot = nextVictim();
     long stamp = slot.latch.writeLock();
     try {
+      if (slot.removed) {
+        return block;
+      }
       cached.remove(slot.key, slot);
       slot.memory.putBytes(0, block);
       slot.length = block.length;
@@ -117,12 +145,8 @@ public final class BlockCache {
   }
 
   private synchronized Slot nextVictim() {
-    if (memory == null) {
-      // The slots keep the mapping alive, so a late reader never meets freed memory.
-      memory = LazyMemory.allocate(Arena.ofAuto(), (long) capacity * Block.MAX_BYTES);
-    }
     if (slots.size() < capacity) {
-      slots.add(new Slot(memory.asSlice((long) slots.size() * Block.MAX_BYTES, Block.MAX_BYTES)));
+      slots.add(new Slot(memory.slot(slots.size())));
       return slots.getLast();
     }
     for (int passed = 0; ; passed++) {

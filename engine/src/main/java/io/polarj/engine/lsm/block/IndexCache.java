@@ -25,7 +25,7 @@ public final class IndexCache {
     }
   }
 
-  private final long maxBytes;
+  private long maxBytes;
   private final Queue<Slot> clock = new ArrayDeque<>();
   private long bytes;
   private long misses;
@@ -40,6 +40,17 @@ public final class IndexCache {
       return;
     }
     bytes += index.heapBytes();
+    evictExcess();
+    slot.index = index;
+    clock.add(slot);
+  }
+
+  public synchronized void resize(long newMaxBytes) {
+    maxBytes = newMaxBytes;
+    evictExcess();
+  }
+
+  private void evictExcess() {
     for (int chances = clock.size(); bytes > maxBytes && !clock.isEmpty(); chances--) {
       Slot oldest = clock.remove();
       if (oldest.referenced && chances > 0) {
@@ -50,8 +61,6 @@ public final class IndexCache {
       }
       oldest.referenced = false;
     }
-    slot.index = index;
-    clock.add(slot);
   }
 
   public synchronized Map<String, Long> counters() {

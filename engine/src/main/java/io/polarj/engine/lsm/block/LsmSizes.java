@@ -1,23 +1,45 @@
 package io.polarj.engine.lsm.block;
 
 /**
- * The sizes that shape a node's LSM trees.
- *
- * @param memtableBytes the size at which a memtable is flushed
- * @param extentBytes the size limit of an extent, unless a single record is larger
+ * The sizes that shape a node's LSM trees. They follow the size of the buffer pool, which holds the
+ * memtables. Thread-safe.
  */
-public record LsmSizes(long memtableBytes, int extentBytes, long blockCacheBytes) {
+public final class LsmSizes {
   public static final int MAX_EXTENT_BYTES = 2 << 20;
 
-  /** Scales the sizes with the buffer pool, which holds the memtables. */
+  private volatile long poolBytes;
+
+  private LsmSizes(long poolBytes) {
+    this.poolBytes = poolBytes;
+  }
+
   public static LsmSizes forBufferPool(long poolBytes) {
-    long memtable = Math.clamp(poolBytes / 16, 64 << 10, 64 << 20);
-    return new LsmSizes(
-        memtable, Math.clamp(memtable / 4, 64 << 10, MAX_EXTENT_BYTES), poolBytes / 2);
+    return new LsmSizes(poolBytes);
+  }
+
+  /** Returns whether the size has changed. One thread at a time. */
+  public boolean follow(long newPoolBytes) {
+    boolean changed = poolBytes != newPoolBytes;
+    poolBytes = newPoolBytes;
+    return changed;
+  }
+
+  /** The size at which a memtable is flushed. */
+  public long memtableBytes() {
+    return Math.clamp(poolBytes / 16, 64 << 10, 64 << 20);
+  }
+
+  /** The size limit of an extent, unless a single record is larger. */
+  public int extentBytes() {
+    return Math.clamp(memtableBytes() / 4, 64 << 10, MAX_EXTENT_BYTES);
+  }
+
+  public long blockCacheBytes() {
+    return poolBytes / 2;
   }
 
   /** The limit for block indexes and Bloom filters, which are in the heap. */
   public long indexCacheBytes() {
-    return Math.min(blockCacheBytes / 2, Runtime.getRuntime().maxMemory() / 8);
+    return Math.min(blockCacheBytes() / 2, Runtime.getRuntime().maxMemory() / 8);
   }
 }

@@ -4,8 +4,10 @@ import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.Engine;
 import io.polarj.platform.FormatLevel;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,7 @@ public final class GlobalVariables {
   private volatile CatalogObjects followed;
   private long persistedGeneration = NOT_LOADED;
   private boolean loadsPersisted = true;
+  private CacheVariables.Limit cacheLimit = (_, _) -> Optional.empty();
 
   /** Sets a value from the node's configuration, even if the variable is read-only for clients. */
   public void define(String name, Object value) {
@@ -43,8 +46,26 @@ public final class GlobalVariables {
     return values;
   }
 
+  /** Throws, and changes nothing, if the node lacks the memory for the new cache sizes. */
   public synchronized void update(UnaryOperator<VariableValues> change) {
-    values = change.apply(values);
+    VariableValues next = change.apply(values);
+    CacheVariables.Sizes current = CacheVariables.Sizes.of(values);
+    CacheVariables.Sizes wanted = CacheVariables.Sizes.of(next);
+    Optional<String> refusal =
+        wanted.equals(current) ? Optional.empty() : cacheLimit.refusal(current, wanted);
+    if (refusal.isPresent()) {
+      throw new SqlException(SqlError.WRONG_VALUE_FOR_VAR, refusal.get());
+    }
+    values = next;
+  }
+
+  /** Undoes the changes that led from one snapshot to another. */
+  public synchronized void revert(VariableValues before, VariableValues after) {
+    values = values.reverting(before, after);
+  }
+
+  public synchronized void limitCaches(CacheVariables.Limit limit) {
+    cacheLimit = limit;
   }
 
   /** Makes the node start without the values that SET PERSIST has stored so far. */

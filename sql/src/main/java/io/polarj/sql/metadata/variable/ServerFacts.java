@@ -23,7 +23,6 @@ final class ServerFacts {
     return Stream.of(
         number("innodb_autoinc_lock_mode", 2),
         number("innodb_buffer_pool_instances", 1),
-        number("innodb_buffer_pool_size", defaults.bufferPoolBytes()),
         number("innodb_buffer_pool_chunk_size", defaults.bufferPoolBytes()),
         number("innodb_force_recovery", 0),
         number("innodb_log_buffer_size", defaults.logBufferBytes()),

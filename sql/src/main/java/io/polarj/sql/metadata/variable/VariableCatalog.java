@@ -23,6 +23,7 @@ public final class VariableCatalog {
       Stream.of(
               Variables.ALL,
               BinlogVariables.ALL,
+              CacheVariables.ALL,
               CharsetVariables.ALL,
               QueryVariables.ALL,
               LoginVariables.ALL,

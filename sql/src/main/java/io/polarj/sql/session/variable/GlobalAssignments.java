@@ -6,6 +6,7 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.metadata.variable.CacheVariables;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.metadata.variable.LoginVariables;
 import io.polarj.sql.metadata.variable.PersistedVariables;
@@ -63,6 +64,9 @@ public final class GlobalAssignments {
     if (variable.isNew(value)) {
       session.services().engine().requireFormat(FormatLevel.V0_5, "SET PERSIST of " + variable);
     }
+    if (CacheVariables.ALL.contains(variable)) {
+      session.services().engine().requireFormat(FormatLevel.V0_6, "SET PERSIST of " + variable);
+    }
     persisted.add(stored -> stored.with(variable, value, atStartOnly));
   }
 
@@ -80,7 +84,7 @@ public final class GlobalAssignments {
       return;
     }
     VariableValues before = globals.values();
-    changes.forEach(change -> globals.update(change::applyTo));
+    globals.update(this::changed);
     VariableValues after = globals.values();
     try {
       if (stopsWriters) {
@@ -90,12 +94,20 @@ public final class GlobalAssignments {
         store(session, persisted);
       }
     } catch (RuntimeException e) {
-      globals.update(now -> now.reverting(before, after));
+      globals.revert(before, after);
       throw e;
     }
     if (changes.stream().map(Change::variable).anyMatch(RetentionVariables.ALL::contains)) {
       globals.applyRetention(session.services().engine());
     }
+  }
+
+  private VariableValues changed(VariableValues values) {
+    VariableValues result = values;
+    for (Change<?> change : changes) {
+      result = change.applyTo(result);
+    }
+    return result;
   }
 
   private void awaitWriters() {

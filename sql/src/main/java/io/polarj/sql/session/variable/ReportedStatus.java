@@ -2,7 +2,9 @@ package io.polarj.sql.session.variable;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.sql.memory.HeapGuard;
+import io.polarj.sql.metadata.variable.CacheVariables;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionServices;
@@ -82,6 +84,7 @@ public final class ReportedStatus {
     Instant busiest =
         Instant.ofEpochMilli(session.services().sessions().statistics().maxConnectedMillis());
     values.put("Max_used_connections_time", TIME.format(busiest.atZone(session.timeZone())));
+    values.put("Innodb_buffer_pool_resize_status", resizeStatus(counters, session.services()));
     if (!global) {
       values.putAll(session.statistics().status());
       String compression = session.statistics().compression();
@@ -98,6 +101,15 @@ public final class ReportedStatus {
     values.put("Ssl_cipher", tls.cipher());
     values.put("Ssl_version", tls.protocol());
     return values;
+  }
+
+  private static String resizeStatus(Map<String, Long> counters, SessionServices services) {
+    long bytes = services.globals().values().get(CacheVariables.poolOf(services.engine()));
+    long wanted = bytes / PageLayout.PAGE_BYTES;
+    long pages = counters.getOrDefault("Innodb_buffer_pool_pages_total", wanted);
+    return pages == wanted
+        ? ""
+        : "Resizing buffer pool from " + pages + " to " + wanted + " pages.";
   }
 
   private static void addDerived(Map<String, Long> values, SessionServices services) {

@@ -6,6 +6,7 @@ import io.polarj.sql.context.UserVariable;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.BinlogVariables;
+import io.polarj.sql.metadata.variable.CacheVariables;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.metadata.variable.ReplicationVariables;
 import io.polarj.sql.metadata.variable.SystemVariable;
@@ -99,6 +100,17 @@ public final class VariableAssignments implements AutoCloseable {
 
   private <T> void global(SystemVariable<T> variable, Object given) {
     globals.set(variable, globalValue(variable, given));
+    if (variable == CacheVariables.PRIMARY_POOL || variable == CacheVariables.REPLICA_POOL) {
+      SystemVariable<?> inUse = CacheVariables.poolOf(session.services().engine());
+      if (variable != inUse) {
+        session
+            .warnings()
+            .warn(
+                SqlError.OPTION_IGNORED,
+                variable,
+                "this node uses " + inUse + " until its role changes");
+      }
+    }
   }
 
   private <T> T globalValue(SystemVariable<T> variable, Object given) {
