@@ -36,6 +36,10 @@ final class HostFaults implements Testbed.Injector {
     others = site.others(victim);
   }
 
+  SiteHost victim() {
+    return victim;
+  }
+
   /** The hosts whose own clients must be served while the faults last. */
   List<SiteHost> bystanders() {
     return round.has(Fault.DROP_LINK) ? List.of(others.get(1 - round.peer())) : others;

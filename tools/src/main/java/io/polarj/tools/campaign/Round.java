@@ -65,6 +65,12 @@ public record Round(
     return faults.contains(fault);
   }
 
+  /** Whether the victim's proxy may stop, or be killed by its supervisor after a freeze. */
+  public boolean mayEndProxy() {
+    boolean oneRole = has(Fault.KILL_ROLE) || has(Fault.FREEZE_ROLE);
+    return oneRole ? role == Role.PROXY || role == Role.SUPERVISOR : hits(Fault.Target.PROCESSES);
+  }
+
   /** A frozen process keeps its connections, so its clients' transactions may keep their locks. */
   public boolean mayKeepLocks() {
     return has(Fault.FREEZE_HOST)

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster on a {@link Site}, which ends with its sandbox. */
 @NullMarked
@@ -19,6 +20,7 @@ public final class ThreeHosts implements Testbed {
   private final boolean processes;
   private final String settings;
   private List<SiteHost> bystanders = List.of();
+  private @Nullable SiteHost victim;
 
   /** {@code settings} has one on each line. */
   public ThreeHosts(Site site, boolean processes, String settings) {
@@ -50,10 +52,16 @@ public final class ThreeHosts implements Testbed {
     return bystanders;
   }
 
+  /** Whether the current round's faults hit this host. */
+  public boolean isVictim(SiteHost host) {
+    return host.equals(victim);
+  }
+
   @Override
   public Injector chooseVictims(Round round) {
     HostFaults faults = new HostFaults(site, round);
     bystanders = faults.bystanders();
+    victim = faults.victim();
     return faults;
   }
 

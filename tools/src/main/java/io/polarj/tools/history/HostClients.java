@@ -1,5 +1,7 @@
 package io.polarj.tools.history;
 
+import io.polarj.server.config.ClientKeys;
+import io.polarj.server.config.Settings;
 import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.campaign.Round;
 import io.polarj.tools.campaign.ThreeHosts;
@@ -11,10 +13,15 @@ import io.polarj.tools.support.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** List-append clients on the proxy, the primary's port and the replica's port of every host. */
+/**
+ * List-append clients on the proxy, the primary's port and the replica's port of every host, and a
+ * counter on each proxy.
+ */
 @NullMarked
 final class HostClients implements Workload {
   /** The longest time between two successes of a client. */
@@ -32,6 +39,7 @@ final class HostClients implements Workload {
   private final List<Client> proxyWriters = new ArrayList<>();
   private final List<Client> proxyReaders = new ArrayList<>();
   private final List<Client> probes = new ArrayList<>();
+  private final Map<SiteHost, ProxyCounter> counters = new LinkedHashMap<>();
 
   HostClients(ThreeHosts hosts, Duration thinkTime, boolean lsm, PauseLimit pauses) {
     this.hosts = hosts;
@@ -39,6 +47,15 @@ final class HostClients implements Workload {
     Site site = hosts.site();
     password = site.rootPassword();
     lists = new ListAppendClients(port(site.hosts().getFirst(), Site.PORT), lsm);
+    for (SiteHost host : site.hosts()) {
+      Duration primaryWait = Settings.read(host.data()).get(ClientKeys.PROXY_PRIMARY_WAIT);
+      counters.put(host, new ProxyCounter(port(host, Site.PORT), host.address(), primaryWait));
+    }
+    counters.forEach((host, counter) ->
+        lists
+            .threads()
+            .start(
+                "counter on a proxy", port(host, Site.PROXY_PORT), thinkTime, counter::increments));
     for (SiteHost host : site.hosts()) {
       SqlPort proxy = port(host, Site.PROXY_PORT);
       probes.add(lists.probe(proxy, thinkTime.dividedBy(2)));
@@ -61,6 +78,8 @@ final class HostClients implements Workload {
   @Override
   public void beforeFaults(Round round) {
     lists.threads().suspend();
+    counters.forEach((host, counter) ->
+        counter.checker().proxyMayEnd(hosts.isVictim(host) && round.mayEndProxy()));
     if (round.has(Fault.IDLE)) {
       Waits.pause(round.idle());
     } else {
@@ -98,6 +117,7 @@ final class HostClients implements Workload {
     Pause reads = longestPause(unaffected(proxyReaders));
     lists.threads().suspend();
     lists.check();
+    counters.values().forEach(ProxyCounter::check);
     for (Pause pause : List.of(writes, reads)) {
       pauses.record(round.number(), pause.length(), pause.client().toString());
     }
@@ -112,6 +132,8 @@ final class HostClients implements Workload {
   @Override
   public void finish() {
     lists.printErrors();
+    counters.forEach(
+        (host, counter) -> System.out.printf("counter of %s: %s%n", host, counter.checker()));
   }
 
   private static Pause longestPause(List<Client> clients) {

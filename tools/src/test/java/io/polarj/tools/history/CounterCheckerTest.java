@@ -1,0 +1,50 @@
+package io.polarj.tools.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@NullMarked
+final class CounterCheckerTest {
+  private final CounterChecker checker = new CounterChecker(Duration.ofSeconds(30));
+
+  @ParameterizedTest
+  @CsvSource({
+    // error, commits, seconds, the proxy may end, the value afterwards, findings
+    "1160, true, 1, false, 2, 1",
+    "-1, true, 1, false, 1, 1",
+    "0, false, 29, false, 1, 1",
+    "1160, true, 30, false, 2, 0",
+    "-1, true, 1, true, 1, 0",
+    "-1, true, 1, true, 2, 0",
+    "-1, true, 1, true, 3, 1",
+    "-1, true, 1, true, 0, 1",
+    "-1, false, 1, true, 2, 1",
+    "1213, true, 1, false, 1, 0",
+    "1213, true, 1, false, 2, 1",
+    "1053, true, 30, true, 2, 1"
+  })
+  void onlyAnExcusedCommitMayHaveEitherOutcome(
+      int code, boolean commits, int seconds, boolean mayEnd, long value, int findings) {
+    checker.incremented(1);
+    checker.proxyMayEnd(mayEnd);
+    checker.failed(new SQLException("failed", "HY000", code), commits, Duration.ofSeconds(seconds));
+    checker.reconnected(value);
+    assertThat(checker.check(() -> value)).hasSize(findings);
+    assertThat(checker.check(() -> value + 1)).as("the doubt has ended").hasSize(findings + 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-1, 1, 3})
+  void aMissingLostOrDoubledIncrementIsFound(long reply) {
+    checker.incremented(1);
+    checker.incremented(reply);
+    assertThat(checker.check(() -> reply))
+        .containsExactly("a reply has " + reply + " after 2 increments");
+  }
+}
