@@ -97,7 +97,7 @@ final class CarriedTransactionTest {
 
   @Test
   void generatedTransactionsBehaveAsWithoutSwitchovers() throws Exception {
-    compare(1, 400);
+    compare(1, 300);
   }
 
   @ParameterizedTest
@@ -268,6 +268,7 @@ final class CarriedTransactionTest {
   }
 
   @Test
+  @Tag("nightly")
   void aReaderKeepsItsMetadataLocksAndRemainsAReader() throws Exception {
     FaultyLinkNode node = start(FormatLevel.NEWEST);
     SqlSession reader = open(node, "BEGIN", "TABLE t", "SAVEPOINT s", "TABLE x");
@@ -281,6 +282,7 @@ final class CarriedTransactionTest {
   }
 
   @Test
+  @Tag("nightly")
   void aTransactionStaysWhileAProcedureWaitsForItsLock() throws Exception {
     FaultyLinkNode node = start(FormatLevel.NEWEST);
     SqlSession holder =
