@@ -156,6 +156,15 @@ final class LocalLink implements SessionIo.Link {
     }
   }
 
+  /** Disconnects a client that has stopped reading. Its session would outlive a mere lost link. */
+  private void endSession() {
+    synchronized (this) {
+      discardUndelivered();
+      toProxy.add(LinkFrame.Signal.CLOSE);
+    }
+    end();
+  }
+
   private void end() {
     synchronized (this) {
       closed = true;
@@ -249,7 +258,7 @@ final class LocalLink implements SessionIo.Link {
         }
         long left = deadline - System.nanoTime();
         if (left <= 0) {
-          LocalLink.this.close();
+          endSession();
           throw new UncheckedIOException(new Closed("timed out writing to the client", null));
         }
         await(left);

@@ -1,6 +1,5 @@
 package io.polarj.server;
 
-import io.polarj.binlog.MysqlBinlogFormat;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.ReferenceCountUtil;
+import io.polarj.binlog.MysqlBinlogFormat;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
