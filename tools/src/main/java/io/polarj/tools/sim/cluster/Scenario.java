@@ -94,7 +94,7 @@ public final class Scenario {
         new Workload(
             cluster.hosts(),
             settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
-            plan.faults().equals(List.of(Fault.SWITCHOVER)),
+            plan.faultsOrAll(),
             random.split("workload"));
     while (round < plan.rounds()) {
       round++;

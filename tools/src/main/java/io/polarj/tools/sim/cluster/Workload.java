@@ -28,7 +28,7 @@ final class Workload {
   private final List<Client> probes = new ArrayList<>();
 
   /** Creates the tables and starts the clients. */
-  Workload(List<Host> hosts, Duration primaryWait, boolean onlySwitchovers, RandomStream random) {
+  Workload(List<Host> hosts, Duration primaryWait, List<Fault> faults, RandomStream random) {
     List<SqlPort> ports = hosts.stream().map(Host::proxy).toList();
     firstPort = ports.getFirst();
     lists = new ListAppendClients(firstPort, random.chance(0.5));
@@ -46,9 +46,11 @@ final class Workload {
       Counter counter = new Counter(hosts.get(id), id, primaryWait, random.split("counter " + id));
       threads.start("counter", ports.get(id), think, counter::increments);
     }
-    for (String engine : ENGINES) {
+    // Their snapshots hold purge back, which would hide its faults in every run.
+    for (String engine : faults.contains(Fault.SWITCHOVER) ? ENGINES : List.<String>of()) {
       IdleTransactions clients =
-          new IdleTransactions(firstPort, engine, !onlySwitchovers, random.split("idle " + engine));
+          new IdleTransactions(
+              firstPort, engine, faults.size() > 1, random.split("idle " + engine));
       idle.add(clients);
       threads.start("idle transaction", anyOf(ports, random), think, clients::holder);
       threads.start("rival", anyOf(ports, random), think, clients::rival);
