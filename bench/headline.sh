@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Measures the README's sysbench figures. Each server is new, and runs alone on the machine.
 #   bench/headline.sh DIRECTORY [SERVER...]
-# Servers: mariadb group galera single processes proxy (default: all). Results accumulate in
-# DIRECTORY/results.json, and the report is DIRECTORY/report.md. Ratios refer to the first server.
+# Servers: mariadb group galera single processes proxy (the default), and blocking. Results accumulate
+# in DIRECTORY/results.json, and the report is DIRECTORY/report.md. Ratios refer to the first server.
 # Environment, with defaults: ROWS=400000 TIME=120 WARMUP=105 LATER_WARMUP=45 MAX_WARMUP=300 PORT=3406
-#   WORKLOADS='write_only read_write point_select'
+#   POOL=512M WORKLOADS='write_only read_write point_select'
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bench/cluster-functions"
@@ -13,8 +13,8 @@ usage() { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
 [ $# -ge 1 ] || usage
 directory=$(realpath -m -- "$1")
 shift
-for server; do [[ " $all " = *" $server "* ]] || usage; done
-port=${PORT:-3406} data=$directory/data
+for server; do [[ " $all blocking " = *" $server "* ]] || usage; done
+port=${PORT:-3406} pool=${POOL:-512M} data=$directory/data
 [ ! -e "$data" ] || { echo "$data exists. Stop the server that uses it, and delete it." >&2; exit 1; }
 mkdir -p "$directory"
 
@@ -35,7 +35,7 @@ measure() { # SERVER PORT PID_FILE...
 peer() { # SERVER SCRIPT PID_FILE...
   stop() { "$home/bench/$script" stop "$data" && rm -r "$data"; }
   script=$2
-  "$home/bench/$script" start "$data" "$port" >/dev/null
+  "$home/bench/$script" start "$data" "$port" --innodb-buffer-pool-size="$pool" >/dev/null
   trap stop EXIT
   measure "$1" "$port" "${@:3}"
 }
@@ -43,6 +43,7 @@ peer() { # SERVER SCRIPT PID_FILE...
 polarj() { # SERVER CLIENT_PORT OPTION...
   prepare_caches "$home" "$directory/caches"
   trap 'remove_cluster "$home" "$data"' EXIT
+  settings+=("buffer.pool.size = $pool" 'redo.age.max = 512M')
   start_cluster "$home" "$directory/caches" "$data" "$port" "${@:3}"
   measure "$1" "$2" "$data/polarj.pid"
 }
@@ -55,6 +56,7 @@ for server in ${*:-$all}; do
       galera) peer galera galera-peer.sh "$data"/{1,2,3}/pid ;;
       single) polarj single "$port" ;;
       processes) polarj processes "$port" --processes ;;
+      blocking) settings+=('disk.engine = file') && polarj blocking "$port" --processes ;;
       proxy) polarj proxy $((port + 99)) --processes ;;
     esac
   )
