@@ -75,6 +75,17 @@ final class ConnectionMemoryTest {
     assertThat(counted("CONTROLLED_MEMORY")).isZero();
   }
 
+  /** The server closes the connection at the first frame, and the file has no end. */
+  @Test
+  void aCompressedClientThatIsStillSendingGetsItsRefusal() throws IOException {
+    try (RawClient compressed = RawClient.connect(server.port, "app", "test", true)) {
+      String sql = "LOAD DATA LOCAL INFILE 'f' INTO TABLE documents";
+      String packet = "x".repeat(2 * LIMIT);
+      assertThat(compressed.errorOf(() -> compressed.load(sql, packet, Integer.MAX_VALUE).error()))
+          .isEqualTo(4082);
+    }
+  }
+
   /** {@code %s} is a long text. The first call shows that the limit leaves enough for the input. */
   @ParameterizedTest
   @CsvSource(

@@ -104,6 +104,10 @@ public enum Greed {
 
   /** Returns the code of the first error. The client keeps what it has got. */
   public int untilRefused(RawClient client, int size) throws IOException {
+    return client.errorOf(() -> takeSteps(client, size));
+  }
+
+  private int takeSteps(RawClient client, int size) throws IOException {
     for (int number = 0; number < 20_000; number++) {
       int error = step.take(client, number, size);
       if (error != 0) {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.DeflaterOutputStream;
@@ -220,6 +221,27 @@ public final class RawClient implements AutoCloseable {
     }
     write(frame(2 + packets, Unpooled.EMPTY_BUFFER));
     return reply();
+  }
+
+  /** Commands that end with an error code, or with 0. */
+  interface Exchange {
+    int run() throws IOException;
+  }
+
+  /**
+   * A server may send an error and close the connection while this client is still sending. The
+   * write then fails, and this returns that error. It throws if the server has sent none.
+   */
+  int errorOf(Exchange exchange) throws IOException {
+    try {
+      return exchange.run();
+    } catch (SocketException closed) {
+      int error = reply().error();
+      if (error == 0) {
+        throw closed;
+      }
+      return error;
+    }
   }
 
   /** Reads one OK packet, error or result set. */
