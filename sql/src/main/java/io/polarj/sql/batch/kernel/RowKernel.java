@@ -46,11 +46,8 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
       if (worker.conditions().recurSince(mark)) {
         warning.set(i);
       }
-      if (LargeValues.length(results[i]) > LONG_VALUE) {
-        worker.keep(HeapSize.of(results[i]));
-        if (worker.isOverdrawn() && batch.size() > 1) {
-          throw new OutOfWorkMemory();
-        }
+      if (overdraws(results[i], worker) && batch.size() > 1) {
+        throw new OutOfWorkMemory();
       }
     }
     if (!warning.isEmpty()) {
@@ -62,13 +59,26 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
 
   @Override
   public Vector evalCompactly(Batch batch, Worker worker) {
-    return eval(fields.length == 0 ? batch.take(new int[] {0}) : batch, worker);
+    if (fields.length > 0) {
+      return eval(batch, worker);
+    }
+    Object constant = new Evaluation(batch, worker).evaluate(0);
+    var _ = overdraws(constant, worker); // A smaller batch would need the same value.
+    return Vectors.of(new @Nullable Object[] {constant});
+  }
+
+  /** Counts a long result, and returns whether the worker now keeps too much. */
+  private static boolean overdraws(@Nullable Object result, Worker worker) {
+    if (LargeValues.length(result) <= LONG_VALUE) {
+      return false;
+    }
+    worker.keep(HeapSize.of(result));
+    return worker.isOverdrawn();
   }
 
   private final class Evaluation {
     private final Batch batch;
     private final Worker worker;
-    private final List<Vector> columns;
     private final @Nullable Object[] values;
     private int count;
     private boolean failed;
@@ -76,7 +86,6 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
     Evaluation(Batch batch, Worker worker) {
       this.batch = batch;
       this.worker = worker;
-      this.columns = batch.fields(fields);
       this.values = new Object[batch.width()];
     }
 
@@ -85,9 +94,9 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
       if (++count % ROWS_PER_CHECK == 0) {
         worker.checkInterrupted();
       }
-      for (int field = 0; field < fields.length; field++) {
-        values[fields[field]] = columns.get(field).get(row);
-        worker.execution().checkInterruptedIfLong(values[fields[field]]);
+      for (int field : fields) {
+        values[field] = batch.field(field).get(row);
+        worker.execution().checkInterruptedIfLong(values[field]);
       }
       DeferredConditions conditions = worker.conditions();
       int mark = conditions.mark();
