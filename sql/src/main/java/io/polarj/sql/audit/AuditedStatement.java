@@ -16,6 +16,7 @@ import io.polarj.sql.parse.ast.ProgramDdl;
 import io.polarj.sql.parse.ast.SessionCommand;
 import io.polarj.sql.parse.ast.Statement;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +41,11 @@ public final class AuditedStatement {
   private final String sql;
   private final LexerOptions lexer;
   private final @Nullable String database;
+
+  /** The objects besides those of {@link #firstPlan}, which most statements do not have. */
   private final Set<String> resolved = new LinkedHashSet<>();
+
+  private @Nullable Footprint firstPlan;
   private AuditClass type = AuditClass.QUERY;
   private @Nullable Object[] parameters = NO_PARAMETERS;
   private boolean malformed;
@@ -117,7 +122,11 @@ public final class AuditedStatement {
     if (action == null) {
       action = footprint.action();
     }
-    resolved.addAll(footprint.objects());
+    if (firstPlan == null && resolved.isEmpty()) {
+      firstPlan = footprint;
+    } else {
+      resolved.addAll(footprint.objects());
+    }
     if (footprint.secretColumns().compareTo(secretColumns) > 0) {
       secretColumns = footprint.secretColumns();
     }
@@ -147,11 +156,7 @@ public final class AuditedStatement {
     if (builtInArguments != null && error == null) {
       builtInArguments.forEach(argument -> resolved.add(Footprint.object("name", argument)));
     }
-    Set<String> objects = objects(self);
-    line.put("action", action == null ? "UNKNOWN" : action);
-    if (!objects.isEmpty()) {
-      line.put("objects", new ArrayList<@Nullable String>(objects));
-    }
+    Collection<String> objects = describeObjects(line, self);
     if (!withText) {
       line.flag("truncated", true);
     } else if (malformed || isMistypedPassword(error)) {
@@ -162,9 +167,14 @@ public final class AuditedStatement {
     }
   }
 
-  private Set<String> objects(AccountName self) {
-    if ((tree == null || tree instanceof Statement.Query) && binding == null) {
-      return resolved;
+  private Collection<String> describeObjects(JsonLine line, AccountName self) {
+    if ((tree == null || tree instanceof Statement.Query)
+        && binding == null
+        && resolved.isEmpty()
+        && firstPlan != null
+        && firstPlan.action().equals(action)) {
+      line.put(firstPlan.formatted());
+      return firstPlan.objects();
     }
     Set<String> objects = new LinkedHashSet<>();
     NamedObjects named = new NamedObjects(objects, database, self);
@@ -174,7 +184,11 @@ public final class AuditedStatement {
     if (binding != null) {
       named.addUnresolved(binding);
     }
+    if (firstPlan != null) {
+      objects.addAll(firstPlan.objects());
+    }
     objects.addAll(resolved);
+    Footprint.describe(line, action == null ? "UNKNOWN" : action, objects);
     return objects;
   }
 
@@ -186,7 +200,7 @@ public final class AuditedStatement {
   }
 
   /** Null if the statement needs a mask only where its text or its columns suggest a secret. */
-  private @Nullable Mask requiredMask(Set<String> objects, boolean failed) {
+  private @Nullable Mask requiredMask(Collection<String> objects, boolean failed) {
     boolean inserts = "INSERT".equals(action) || "REPLACE".equals(action);
     if (secret || (inserts && objects.contains(USER_TABLE)) || passesSecrets(failed)) {
       return Mask.ALL;
@@ -232,7 +246,7 @@ public final class AuditedStatement {
     };
   }
 
-  private void describeText(JsonLine line, Set<String> objects, boolean failed) {
+  private void describeText(JsonLine line, Collection<String> objects, boolean failed) {
     Mask mask = requiredMask(objects, failed);
     JsonLine.Members plain =
         mask == null && secretColumns(failed) == SecretColumns.NONE

@@ -5,6 +5,8 @@ import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.parse.ast.MySqlInsert;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * executions have no syntax tree.
  *
  * @param objects each with its kind, as {@code table shop.orders}
+ * @param formatted the action and the objects, as a record shows them
  */
 @NullMarked
-public record Footprint(String action, List<String> objects, SecretColumns secretColumns) {
+public record Footprint(
+    String action, List<String> objects, SecretColumns secretColumns, JsonLine.Members formatted) {
   /** How a statement can reach columns with a secret name, in ascending order of risk. */
   public enum SecretColumns {
     NONE,
@@ -32,6 +36,22 @@ public record Footprint(String action, List<String> objects, SecretColumns secre
   private static final int MAX_NAME_LENGTH = 320;
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w$]+");
+
+  private Footprint(String action, List<String> objects, SecretColumns secretColumns) {
+    this(
+        action,
+        objects,
+        secretColumns,
+        new JsonLine.Members(line -> describe(line, action, objects)));
+  }
+
+  static JsonLine describe(JsonLine line, String action, Collection<String> objects) {
+    line.put("action", action);
+    if (!objects.isEmpty()) {
+      line.put("objects", new ArrayList<@Nullable String>(objects));
+    }
+    return line;
+  }
 
   public static Footprint of(String action, String... objects) {
     return new Footprint(action, List.of(objects), SecretColumns.NONE);

@@ -2,6 +2,7 @@ package io.polarj.sql.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -17,22 +18,23 @@ import org.jspecify.annotations.Nullable;
 public final class JsonLine {
   private static final char REPLACEMENT = 0xfffd;
 
-  private final StringBuilder text = new StringBuilder(320);
+  private byte[] bytes = new byte[320];
+  private int length;
 
   JsonLine() {}
 
   /** Members that are formatted once for many lines. Immutable. */
   public static final class Members {
-    private final String text;
+    private final byte[] bytes;
 
     public Members(UnaryOperator<JsonLine> content) {
-      text = content.apply(new JsonLine()).text.substring(1);
+      JsonLine line = content.apply(new JsonLine());
+      bytes = Arrays.copyOfRange(line.bytes, 1, line.length);
     }
   }
 
   public JsonLine put(Members members) {
-    separate().append(members.text);
-    return this;
+    return separate().append(members.bytes);
   }
 
   /** Omits a null value. */
@@ -45,75 +47,99 @@ public final class JsonLine {
   }
 
   public JsonLine put(String name, long value) {
-    name(name).append(value);
-    return this;
+    return name(name).append(Long.toString(value));
   }
 
   void put(String name, List<@Nullable String> values) {
     name(name).append('[');
-    String separator = "";
-    for (String value : values) {
-      text.append(separator);
-      separator = ",";
+    for (int i = 0; i < values.size(); i++) {
+      if (i > 0) {
+        append(',');
+      }
+      String value = values.get(i);
       if (value == null) {
-        text.append("null");
+        append("null");
       } else {
         quote(value);
       }
     }
-    text.append(']');
+    append(']');
   }
 
   /** Omits a flag that is not set. */
   void flag(String name, boolean set) {
     if (set) {
-      name(name).append(true);
+      name(name).append("true");
     }
   }
 
   byte[] toBytes() {
-    return text.append("}\n").toString().getBytes(UTF_8);
+    append('}').append('\n');
+    return Arrays.copyOf(bytes, length);
   }
 
-  private StringBuilder name(String name) {
+  private JsonLine name(String name) {
     return separate().append('"').append(name).append('"').append(':');
   }
 
-  private StringBuilder separate() {
-    return text.append(text.isEmpty() ? '{' : ',');
+  private JsonLine separate() {
+    return append(length == 0 ? '{' : ',');
   }
 
   private void quote(String value) {
-    text.append('"');
-    int plainFrom = 0;
-    for (int at = 0; at < value.length(); at++) {
-      char c = value.charAt(at);
-      if (at >= plainFrom && (c < ' ' || c > '~' || c == '"' || c == '\\')) {
-        int codePoint = value.codePointAt(at);
-        text.append(value, plainFrom, at);
+    append('"');
+    int at = 0;
+    while (at < value.length()) {
+      int codePoint = value.codePointAt(at);
+      if (codePoint < ' ' || codePoint > '~' || codePoint == '"' || codePoint == '\\') {
         escape(codePoint);
-        plainFrom = at + Character.charCount(codePoint);
+      } else {
+        append((char) codePoint);
       }
+      at += Character.charCount(codePoint);
     }
-    text.append(value.substring(plainFrom)).append('"');
+    append('"');
   }
 
   private void escape(int codePoint) {
     if (codePoint == '"' || codePoint == '\\' || codePoint == '\n') {
-      text.append('\\').append(codePoint == '\n' ? 'n' : (char) codePoint);
+      append('\\').append(codePoint == '\n' ? 'n' : (char) codePoint);
       return;
     }
     switch (Character.getType(codePoint)) {
-      case Character.SURROGATE -> text.append(REPLACEMENT);
+      case Character.SURROGATE -> append(Character.toString(REPLACEMENT));
       case Character.CONTROL,
           Character.FORMAT,
           Character.LINE_SEPARATOR,
           Character.PARAGRAPH_SEPARATOR -> {
         for (char unit : Character.toChars(codePoint)) {
-          text.append("\\u").append(HexFormat.of().toHexDigits(unit));
+          append("\\u").append(HexFormat.of().toHexDigits(unit));
         }
       }
-      default -> text.appendCodePoint(codePoint);
+      default -> append(Character.toString(codePoint));
+    }
+  }
+
+  private JsonLine append(char ascii) {
+    reserve(1);
+    bytes[length++] = (byte) ascii;
+    return this;
+  }
+
+  private JsonLine append(String text) {
+    return append(text.getBytes(UTF_8));
+  }
+
+  private JsonLine append(byte[] more) {
+    reserve(more.length);
+    System.arraycopy(more, 0, bytes, length, more.length);
+    length += more.length;
+    return this;
+  }
+
+  private void reserve(int more) {
+    if (length + more > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * bytes.length));
     }
   }
 }
