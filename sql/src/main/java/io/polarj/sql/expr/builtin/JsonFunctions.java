@@ -92,7 +92,10 @@ public final class JsonFunctions {
         2,
         2,
         MySqlTypes.TRUTH,
-        a -> Truth.of(JsonDocuments.overlaps(NODES.arrayNode().add(a.value(0)), a.document(1))));
+        a ->
+            Truth.of(
+                JsonDocuments.overlaps(
+                    NODES.arrayNode().add(a.value(0)), a.document(1), a::checkInterrupted)));
     strict("JSON_STORAGE_SIZE", 1, 1, MySqlTypes.BIGINT, a -> BinaryJsonSize.of(a.document(0)));
     strict("JSON_STORAGE_FREE", 1, 1, MySqlTypes.BIGINT, JsonFunctions::storageFree);
     strict("JSON_EXTRACT", 2, -1, JSON, JsonFunctions::extract);
@@ -128,7 +131,7 @@ public final class JsonFunctions {
         2,
         2,
         MySqlTypes.TRUTH,
-        a -> Truth.of(JsonDocuments.overlaps(a.document(0), a.document(1))));
+        a -> Truth.of(JsonDocuments.overlaps(a.document(0), a.document(1), a::checkInterrupted)));
     strict("JSON_CONTAINS_PATH", 3, -1, MySqlTypes.TRUTH, JsonFunctions::containsPath);
   }
 

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,16 +30,18 @@ public final class JsonDocuments {
     return equal(target, candidate);
   }
 
-  public static boolean overlaps(JsonNode a, JsonNode b) {
+  /** {@code check} runs for each comparison, because one large item may meet all others. */
+  public static boolean overlaps(JsonNode a, JsonNode b, Runnable check) {
     if (a.isObject() && b.isObject()) {
       return JsonText.keys(a).stream()
           .anyMatch(name -> b.has(name) && equal(a.get(name), b.get(name)));
     }
-    if (!a.isArray() || a.size() <= 1) {
-      return items(a).anyMatch(x -> items(b).anyMatch(y -> equal(x, y)));
-    }
     Set<JsonNode> left =
-        items(a).collect(Collectors.toCollection(() -> new TreeSet<>(JsonOrder.INSTANCE)));
+        new TreeSet<>((x, y) -> {
+          check.run();
+          return JsonOrder.INSTANCE.compare(x, y);
+        });
+    items(a).forEach(left::add);
     return items(b).anyMatch(left::contains);
   }
 

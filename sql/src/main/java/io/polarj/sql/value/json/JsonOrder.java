@@ -1,7 +1,6 @@
 package io.polarj.sql.value.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -67,9 +66,14 @@ public final class JsonOrder implements Comparator<JsonNode> {
 
   /** By code points, which is the order of the UTF-8 bytes. */
   private static int compare(String a, String b) {
-    int[] x = a.codePoints().toArray();
-    int[] y = b.codePoints().toArray();
-    return Arrays.compare(x, y);
+    int common = Math.min(a.length(), b.length());
+    for (int at = 0; at < common; at++) {
+      int order = Integer.compare(a.codePointAt(at), b.codePointAt(at));
+      if (order != 0) {
+        return order;
+      }
+    }
+    return Integer.compare(a.length(), b.length());
   }
 
   private int arrays(JsonNode a, JsonNode b) {
