@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record CacheBudget(
     Settings settings, long hostBytes, int hostNodes, long heapBytes, int processNodes) {
-  /** Reads the limits anew, because that of a cgroup can change. */
+  /** Reads the limits on each call, because a cgroup's limit can change. */
   static CacheBudget now(Settings settings, List<Member> hostMembers) {
     long pid = ProcessHandle.current().pid();
     return new CacheBudget(
