@@ -145,6 +145,7 @@ class BatchQueriesTest {
     load("unfilled", "", 0, 0);
     compare(
         List.of("plain", "plain", "odd", "odd", "rare", "rare", "unfilled"), 4 * REPORTS, () -> {});
+    compare(() -> generator.alternatives(List.of("plain", "odd", "rare")), REPORTS, () -> {});
   }
 
   @Test

@@ -261,6 +261,16 @@ final class ReportGenerator {
     return new Report(sql, false);
   }
 
+  /** A filter whose alternatives are subqueries, which may contain NULL. */
+  Report alternatives(List<String> tables) {
+    aliases = List.of("a");
+    joins = true;
+    return new Report(
+        "SELECT a.id FROM %s a WHERE %s OR %s OR %s"
+            .formatted(pick(tables), subQuery(pick(tables)), condition(0), subQuery(pick(tables))),
+        false);
+  }
+
   /** A table, or a union with its columns. */
   private String source(List<String> tables) {
     return random.nextInt(5) > 0

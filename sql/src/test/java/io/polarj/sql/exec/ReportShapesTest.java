@@ -81,6 +81,26 @@ final class ReportShapesTest {
     assertThat(rows).containsExactlyInAnyOrder(db.query(expanded(equivalent)).split(" ", -1));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          true; amount > 99 OR cust IN (SELECT id FROM cust WHERE region = 3)
+          true; EXISTS (SELECT * FROM cust c WHERE c.id = s.cust AND region > amount) OR NOT EXISTS (SELECT * FROM cal, n WHERE cal.id = day AND i = mon AND i < 9)
+          false; amount >= 0 OR cust IN (SELECT id FROM cust WHERE 1 / region > 0)
+          false; amount >= 0 OR cust IN (SELECT id FROM cust WHERE region = '3 apples')
+          """)
+  void aSubqueryBelowOrIsJoinedUnlessItCanWarn(boolean joined, String condition) {
+    String query = "SELECT SUM(amount) FROM sale s WHERE " + condition;
+    String plan = db.query("EXPLAIN FORMAT=TREE " + query);
+    assertThat(plan.contains("Hash mark join")).as(plan).isEqualTo(joined);
+    String answer = db.query(query) + db.query("SHOW WARNINGS");
+    db.run("SET polarj_batch_execution = OFF");
+    assertThat(answer).isEqualTo(db.query(query) + db.query("SHOW WARNINGS"));
+  }
+
   @Test
   void aCorrelatedAggregateIsComputedOnceOnRowsToo() {
     db.run("SET polarj_batch_execution = OFF");

@@ -43,6 +43,8 @@ public record BatchJoin(
     LEFT("Left hash join"),
     SEMI("Hash semijoin"),
     ANTI("Hash antijoin"),
+    /** The row itself, with 1 in the join's last field if it has a match, and otherwise 0. */
+    MARK("Hash mark join"),
     /** NOT IN with one key and no condition, for which a NULL on either side is no mismatch. */
     NOT_IN("Hash antijoin for NOT IN");
 

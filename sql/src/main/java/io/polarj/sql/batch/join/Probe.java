@@ -60,12 +60,22 @@ final class Probe implements BatchSource {
         boolean wanted = join.kind() == BatchJoin.Kind.SEMI;
         yield allRows(each -> matched[each] == wanted);
       }
+      case MARK -> withMarks(worker);
       case NOT_IN -> {
         long[] values = keys.getFirst().numbers();
         yield allRows(each ->
             table.isEmpty() || (candidates[each] == JoinTable.END && values[each] != Vector.NULL));
       }
     };
+  }
+
+  private Batch withMarks(Worker worker) {
+    findFirstMatches(worker);
+    row = batch.size();
+    long[] marks = new long[row];
+    Arrays.setAll(marks, each -> matched[each] ? 1 : 0);
+    return batch.withFields(
+        join.width(), field -> field == join.width() - 1 ? Vector.integers(marks) : batch.field(field));
   }
 
   private Batch allRows(IntPredicate test) {

@@ -1,5 +1,7 @@
 package io.polarj.sql.plan.analysis;
 
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.batch.kernel.Compare;
 import io.polarj.sql.batch.vector.Form;
@@ -36,6 +38,35 @@ public final class QuietConditions {
         && operands.stream().allMatch(each -> each instanceof RexInputRef || isConstant.test(each))
         && (!readsText(call)
             || operands.stream().allMatch(each -> MySqlTypes.isString(type(each))));
+  }
+
+  /** Whether the tree only reads, joins and filters tables, without any warning or error. */
+  public static boolean raisesNothing(RelNode rel) {
+    return Subtree.joinsTables(rel)
+        && !Subtree.contains(
+            rel,
+            each ->
+                !Subtree.expressions(each).stream()
+                    .allMatch(node -> (each instanceof Project && isValue(node)) || raisesNothing(node)));
+  }
+
+  /** Whether the condition is quiet, and its constants cannot warn or fail either. */
+  public static boolean raisesNothing(RexNode condition) {
+    if (!(condition instanceof RexCall call)) {
+      return condition.isAlwaysTrue();
+    }
+    if (call.isA(Set.of(SqlKind.AND, SqlKind.OR, SqlKind.NOT))) {
+      return call.getOperands().stream().allMatch(QuietConditions::raisesNothing);
+    }
+    List<ColumnType> types = call.getOperands().stream().map(QuietConditions::type).toList();
+    return isQuiet(call, QuietConditions::isValue)
+        && (types.stream().allMatch(MySqlTypes::isNumeric)
+            || types.stream().allMatch(MySqlTypes::hasDate)
+            || types.stream().allMatch(type -> MySqlTypes.isText(type.kind())));
+  }
+
+  private static boolean isValue(RexNode node) {
+    return node.isA(Set.of(SqlKind.INPUT_REF, SqlKind.LITERAL, SqlKind.DYNAMIC_PARAM));
   }
 
   public static boolean readsText(RexNode node) {

@@ -118,7 +118,7 @@ public final class Subtree {
             .anyMatch(input -> contains(input, selected));
   }
 
-  private static List<RexNode> expressions(RelNode rel) {
+  static List<RexNode> expressions(RelNode rel) {
     return switch (rel) {
       case Filter filter -> List.of(filter.getCondition());
       case Project project -> project.getProjects();

@@ -1,5 +1,7 @@
 package io.polarj.sql.plan.batch;
 
+import java.util.Set;
+import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.batch.join.BatchJoin;
 import io.polarj.sql.parse.ast.TableHints;
 import io.polarj.sql.plan.analysis.Conditions;
@@ -25,17 +27,27 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a condition with subqueries to batches. EXISTS and IN become semijoins and antijoins, and
- * a correlated aggregate a join that adds its value to the row. Every other subquery stays in the
- * condition, and runs as it does for rows. Single-use.
+ * Applies a condition with subqueries to batches. EXISTS and IN become semijoins and antijoins, or
+ * mark joins below OR. A correlated aggregate becomes a join that adds its value to the row. Every
+ * other subquery stays in the condition, and runs as it does for rows. Single-use.
  */
 @NullMarked
 final class SubQueryJoins {
+  /** The least cost of running a subquery for one row, which is that of an index probe. */
+  private static final double PROBE_COST = 10;
+
+  /** An EXISTS or IN, as the rows of the subquery and the conditions of a join with them. */
+  private record Membership(RexSubQuery query, RelNode inner, List<RexNode> conditions, boolean negated) {
+    boolean isNotIn() {
+      return negated && query.isA(SqlKind.IN);
+    }
+  }
+
   private final BatchPlanner planner;
   private final RelNode outer;
   private final int outerWidth;
 
-  /** The outer rows, with the values of the scalar subqueries so far. */
+  /** The outer rows, with the values of the joined subqueries so far. */
   private Candidate rows;
 
   SubQueryJoins(BatchPlanner planner, RelNode outer, Candidate rows) {
@@ -46,17 +58,46 @@ final class SubQueryJoins {
   }
 
   Candidate filtered(RexNode condition) {
-    boolean negated = condition.isA(SqlKind.NOT);
-    RexNode test = negated ? ((RexCall) condition).getOperands().getFirst() : condition;
-    Candidate joined =
-        test instanceof RexSubQuery query && (query.isA(SqlKind.EXISTS) || query.isA(SqlKind.IN))
-            ? membership(query, negated)
-            : null;
-    return (joined != null ? joined : withAggregates(condition)).placed(0, outerWidth);
+    Membership test = membership(condition);
+    return (test != null ? matching(test) : withAggregates(withMarks(condition))).placed(0, outerWidth);
   }
 
-  /** Null if the subquery cannot become a join. */
-  private @Nullable Candidate membership(RexSubQuery query, boolean negated) {
+  private Candidate matching(Membership test) {
+    BatchJoin.Kind kind =
+        test.isNotIn() ? BatchJoin.Kind.NOT_IN : test.negated ? BatchJoin.Kind.ANTI : BatchJoin.Kind.SEMI;
+    planner.joined().add(test.query);
+    return join(kind, test.inner, test.conditions, rows.rows() * Conditions.selectivity(test.query));
+  }
+
+  /** A mark is 0 where IN is NULL, which makes no difference among the alternatives of a filter. */
+  private RexNode withMarks(RexNode condition) {
+    if (condition instanceof RexCall or && or.isA(SqlKind.OR)) {
+      return or.clone(or.getType(), or.getOperands().stream().map(this::withMarks).toList());
+    }
+    Membership test = membership(condition);
+    if (test == null
+        || test.isNotIn()
+        || !QuietConditions.raisesNothing(test.inner)
+        || !test.conditions.stream().allMatch(QuietConditions::raisesNothing)) {
+      return condition; // A join would also run for the rows that an earlier alternative accepts.
+    }
+    Candidate marked = join(BatchJoin.Kind.MARK, test.inner, test.conditions, rows.rows());
+    if (marked.cost() - rows.cost() > rows.rows() * PROBE_COST) {
+      return condition;
+    }
+    rows = marked;
+    planner.joined().add(test.query);
+    RexNode mark = new RexInputRef(rows.width() - 1, test.query.getType());
+    return test.negated ? Conditions.call(outer, SqlStdOperatorTable.NOT, List.of(mark)) : mark;
+  }
+
+  /** Null unless the condition is an EXISTS or IN, possibly negated, that can become a join. */
+  private @Nullable Membership membership(RexNode condition) {
+    boolean negated = condition.isA(SqlKind.NOT);
+    RexNode positive = negated ? ((RexCall) condition).getOperands().getFirst() : condition;
+    if (!(positive instanceof RexSubQuery query) || !query.isA(Set.of(SqlKind.EXISTS, SqlKind.IN))) {
+      return null;
+    }
     Decorrelated inner = Decorrelated.forJoin(query);
     if (inner == null
         || FloatingSums.areWithin(query.rel)
@@ -76,14 +117,8 @@ final class SubQueryJoins {
     inner
         .residual()
         .forEach(each -> conditions.add(Correlation.ontoRow(Conditions.shift(each, rows.width()))));
-    boolean notIn = negated && query.isA(SqlKind.IN);
-    if (notIn && conditions.size() > 1) {
-      return null;
-    }
-    BatchJoin.Kind kind =
-        notIn ? BatchJoin.Kind.NOT_IN : negated ? BatchJoin.Kind.ANTI : BatchJoin.Kind.SEMI;
-    planner.joined().add(query);
-    return join(kind, inner.rel(), conditions, rows.rows() * Conditions.selectivity(query));
+    Membership test = new Membership(query, inner.rel(), conditions, negated);
+    return test.isNotIn() && conditions.size() > 1 ? null : test;
   }
 
   private List<RexNode> equalities(List<EqualityKey> keys) {
