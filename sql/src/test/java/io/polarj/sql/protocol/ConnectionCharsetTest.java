@@ -3,6 +3,7 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.polarj.engine.schema.CharacterSet;
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.protocol.packet.PacketReader;
@@ -58,6 +59,26 @@ class ConnectionCharsetTest {
     byte[] value = new PacketReader(client.read()).readLengthEncodedBytes();
     client.read();
     return HexFormat.of().formatHex(value);
+  }
+
+  @Test
+  void aCachedPlanDescribesItsColumnsInTheCurrentCharacterSet() throws IOException {
+    try (RawClient client = login(Collation.DEFAULT)) {
+      for (String results : new String[] {"utf8mb4", "latin1", "utf8mb4", "latin1"}) {
+        client.send(0, bytes("SET character_set_results = " + results));
+        assertThat(client.reply().error()).isZero();
+        client.send(
+            0,
+            RawClient.command(RawClient.QUERY)
+                .writeBytes("SELECT @unset AS `é`".getBytes(StandardCharsets.UTF_8)));
+        client.read();
+        assertThat(ByteBufUtil.hexDump(client.read()))
+            .contains(results.equals("latin1") ? "01e9" : "02c3a9");
+        client.read();
+        client.read();
+        client.read();
+      }
+    }
   }
 
   @Test

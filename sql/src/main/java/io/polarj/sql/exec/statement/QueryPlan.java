@@ -9,6 +9,7 @@ import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.result.ResultColumns;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
@@ -31,6 +32,10 @@ record QueryPlan(
    * evaluated only for the rows that are sent.
    */
   record CountedLimits(Limits limits, List<ProjectNode> projections) {}
+
+  QueryPlan {
+    columns = ResultColumns.of(columns);
+  }
 
   @Override
   public void run(Execution execution, ResultSink client) {

@@ -4,6 +4,7 @@ import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.TransactionActivity;
+import io.polarj.sql.session.result.ResultColumns;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
@@ -38,11 +39,16 @@ public final class ResultWriter implements ResultSink {
 
   @Override
   public void columns(List<ResultColumn> resultColumns) {
-    columns = resultColumns;
+    ResultColumns described = ResultColumns.of(resultColumns);
+    columns = described.delegate();
     session.transactions().activity().record(TransactionActivity.Event.RESULT_SET);
-    reply.out().begin().writeLengthEncoded(resultColumns.size()).end();
-    for (ResultColumn column : resultColumns) {
-      reply.column(session, column);
+    byte[][] definitions =
+        described.encoded(
+            ResultEncoding.of(session).results(),
+            column -> reply.out().capture(() -> reply.column(session, column)));
+    reply.out().begin().writeLengthEncoded(definitions.length).end();
+    for (byte[] definition : definitions) {
+      reply.out().begin().writeBytes(definition).end();
     }
     reply.endOfDefinitions(session, additionalStatus);
     reply.out().betweenRows(additionalStatus == 0);
