@@ -1,13 +1,10 @@
 package io.polarj.sql.session.monitor;
 
 import io.polarj.sql.lex.LexerOptions;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAccumulator;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Totals per statement digest. A full table drops the half with the least total time. Thread-safe.
@@ -16,6 +13,8 @@ public final class DigestTable {
   static final int MAX_DIGESTS = 2048;
   private static final int MAX_CACHED_TEXTS = 2048;
   private static final int MAX_CACHED_LENGTH = 4096;
+  private static final Comparator<DigestTotals> BY_TIME =
+      Comparator.comparingLong(DigestTotals::totalNanos);
 
   /** The totals of one digest. */
   public record Summary(
@@ -29,23 +28,8 @@ public final class DigestTable {
 
   private record Text(String schema, String sql) {}
 
-  private static final class Totals {
-    final LongAdder calls = new LongAdder();
-    final LongAdder errors = new LongAdder();
-    final LongAdder nanos = new LongAdder();
-    final LongAdder rowsExamined = new LongAdder();
-    final LongAccumulator maxNanos = new LongAccumulator(Math::max, 0);
-    final LongAccumulator minNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
-    final LongAdder warnings = new LongAdder();
-    final LongAdder lockNanos = new LongAdder();
-    final LongAdder rowsAffected = new LongAdder();
-    final LongAdder rowsSent = new LongAdder();
-    final LongAccumulator firstMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
-    final LongAccumulator lastMillis = new LongAccumulator(Math::max, 0);
-  }
-
   private final Map<Text, StatementDigest> digests = new ConcurrentHashMap<>();
-  private final Map<StatementDigest, Totals> totals = new ConcurrentHashMap<>();
+  private final Map<StatementDigest, DigestCounters> totals = new ConcurrentHashMap<>();
 
   /** Like {@link StatementDigest#of}, but does not scan a recently seen text again. */
   public StatementDigest digest(String schema, String sql, LexerOptions options) {
@@ -67,29 +51,11 @@ public final class DigestTable {
   }
 
   void record(StatementDigest digest, SessionStatistics.Cost cost, StatementOutcome outcome) {
-    Totals entry = totals.get(digest);
+    DigestCounters entry = totals.get(digest);
     if (entry == null) {
       entry = insert(digest);
     }
-    entry.nanos.add(cost.nanos());
-    entry.minNanos.accumulate(cost.nanos());
-    entry.maxNanos.accumulate(cost.nanos());
-    entry.firstMillis.accumulate(outcome.endMillis());
-    entry.lastMillis.accumulate(outcome.endMillis());
-    add(entry.lockNanos, cost.lockNanos());
-    add(entry.rowsSent, cost.rowsSent());
-    add(entry.rowsExamined, cost.rowsExamined());
-    add(entry.rowsAffected, outcome.rowsAffected());
-    add(entry.warnings, outcome.warnings());
-    add(entry.errors, outcome.failed() ? 1 : 0);
-    entry.calls.increment(); // Last, so that an entry with a call has all its values.
-  }
-
-  /** Most amounts are zero, and skipping them saves an atomic write. */
-  private static void add(LongAdder sum, long amount) {
-    if (amount > 0) {
-      sum.add(amount);
-    }
+    entry.add(cost, outcome);
   }
 
   public void reset() {
@@ -97,57 +63,36 @@ public final class DigestTable {
   }
 
   public List<DigestTotals> all() {
-    return totals.entrySet().stream()
-        .filter(entry -> entry.getValue().calls.sum() > 0)
-        .map(entry -> snapshot(entry.getKey(), entry.getValue()))
-        .toList();
+    return totals.values().stream().flatMap(entry -> entry.totals().stream()).toList();
   }
 
-  private static DigestTotals snapshot(StatementDigest digest, Totals entry) {
-    return new DigestTotals(
-        digest,
-        entry.calls.sum(),
-        entry.errors.sum(),
-        entry.warnings.sum(),
-        entry.nanos.sum(),
-        entry.minNanos.get(),
-        entry.maxNanos.get(),
-        entry.lockNanos.sum(),
-        entry.rowsAffected.sum(),
-        entry.rowsSent.sum(),
-        entry.rowsExamined.sum(),
-        Instant.ofEpochMilli(entry.firstMillis.get()),
-        Instant.ofEpochMilli(entry.lastMillis.get()));
-  }
-
-  private synchronized Totals insert(StatementDigest digest) {
+  private synchronized DigestCounters insert(StatementDigest digest) {
     if (totals.size() >= MAX_DIGESTS) {
-      totals.entrySet().stream()
-          .map(entry -> Map.entry(entry.getKey(), entry.getValue().nanos.sum()))
-          .sorted(Map.Entry.comparingByValue())
+      all().stream()
+          .sorted(BY_TIME)
           .limit(MAX_DIGESTS / 2)
-          .forEach(entry -> totals.remove(entry.getKey()));
+          .forEach(entry -> totals.remove(entry.digest()));
     }
-    return totals.computeIfAbsent(digest, _ -> new Totals());
+    return totals.computeIfAbsent(digest, DigestCounters::new);
   }
 
   /** The digests with the most total time, in descending order. */
   public List<Summary> top(int limit) {
-    return totals.entrySet().stream()
-        .map(entry -> summary(entry.getKey(), entry.getValue()))
-        .sorted(Comparator.comparingLong(Summary::totalNanos).reversed())
+    return all().stream()
+        .sorted(BY_TIME.reversed())
         .limit(limit)
+        .map(DigestTable::summary)
         .toList();
   }
 
-  private static Summary summary(StatementDigest digest, Totals entry) {
+  private static Summary summary(DigestTotals entry) {
     return new Summary(
-        digest.schema(),
-        digest.text(),
-        entry.calls.sum(),
-        entry.errors.sum(),
-        entry.nanos.sum(),
-        entry.maxNanos.get(),
-        entry.rowsExamined.sum());
+        entry.digest().schema(),
+        entry.digest().text(),
+        entry.calls(),
+        entry.errors(),
+        entry.totalNanos(),
+        entry.maxNanos(),
+        entry.rowsExamined());
   }
 }
