@@ -23,6 +23,16 @@ public final class CollationOrder {
     return Arrays.compareUnsigned(sortKey(collation, left), sortKey(collation, right));
   }
 
+  /**
+   * The weights of the first {@code length} characters, at most seven, in one byte each. A string
+   * with a smaller head sorts first. Returns -1 unless they are ASCII characters with one weight.
+   */
+  public static long asciiHead(Collation collation, String value, int length) {
+    return collation == Collation.BINARY || collation.isOutdated() || value.length() < length
+        ? -1
+        : CollationTable.of(collation).asciiHead(value, length);
+  }
+
   public static boolean equal(Collation collation, String left, String right) {
     return left.equals(right) || compare(collation, left, right) == 0;
   }

@@ -170,6 +170,10 @@ public final class CollationTable {
     return order;
   }
 
+  long asciiHead(String value, int length) {
+    return levels[0].asciiHead(value, length);
+  }
+
   void writeKey(ByteSink sink, String value, boolean padSpace) {
     for (int i = 0; i < levels.length; i++) {
       if (i > 0) {

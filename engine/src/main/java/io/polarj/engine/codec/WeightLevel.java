@@ -109,6 +109,19 @@ final class WeightLevel {
     return left.length() == right.length() ? 0 : UNDECIDED;
   }
 
+  /** See {@link CollationOrder#asciiHead}. */
+  long asciiHead(String value, int length) {
+    long head = 0;
+    for (int i = 0; i < length; i++) {
+      char character = value.charAt(i);
+      if (character >= ASCII || asciiBytes[character] == 0) {
+        return -1;
+      }
+      head = (head << Byte.SIZE) | asciiBytes[character];
+    }
+    return head;
+  }
+
   boolean sameWeights(int left, int right) {
     return ((left | right) < ASCII && asciiBytes[left] != 0 && asciiBytes[right] != 0)
         ? asciiBytes[left] == asciiBytes[right]

@@ -18,4 +18,7 @@ public interface PrefixOrder extends Comparator<Object[]> {
 
   /** The numbers have at most {@code bits} bits. */
   Prefixes prefixes(List<Object[]> rows, int bits);
+
+  /** Like {@link #prefixes}, for rows that are too few to repay ranks or sort keys. */
+  Prefixes cheapPrefixes(List<Object[]> rows, int bits);
 }

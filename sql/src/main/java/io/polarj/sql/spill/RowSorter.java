@@ -21,6 +21,8 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   /** Fewer rows stay in the CPU's cache, where comparing them is cheap. */
   private static final int MIN_ROWS_FOR_PREFIXES = 1024;
 
+  private static final int MIN_ROWS_FOR_CHEAP_PREFIXES = 32;
+
   /** Rows that tie are scattered in memory, so their prefixes pay off sooner. */
   private static final int MIN_TIES_FOR_PREFIXES = 24;
 
@@ -81,7 +83,7 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   }
 
   private Iterator<Object[]> sortInMemory() {
-    if (rows.size() >= MIN_ROWS_FOR_PREFIXES && order instanceof PrefixOrder prefixed) {
+    if (rows.size() >= MIN_ROWS_FOR_CHEAP_PREFIXES && order instanceof PrefixOrder prefixed) {
       sortByPrefixes(rows, prefixed, 1);
     } else {
       sortByComparing(rows, order);
@@ -93,8 +95,11 @@ public final class RowSorter implements AutoCloseable, StatementMemory.Resource 
   private void sortByPrefixes(List<Object[]> part, PrefixOrder prefixed, int depth) {
     int positionBits = Integer.SIZE - Integer.numberOfLeadingZeros(part.size());
     Object[][] unsorted = part.toArray(Object[][]::new);
+    int bits = Long.SIZE - 1 - positionBits;
     PrefixOrder.Prefixes prefixes =
-        prefixed.prefixes(Arrays.asList(unsorted), Long.SIZE - 1 - positionBits);
+        rows.size() < MIN_ROWS_FOR_PREFIXES
+            ? prefixed.cheapPrefixes(Arrays.asList(unsorted), bits)
+            : prefixed.prefixes(Arrays.asList(unsorted), bits);
     long[] keys = prefixes.numbers();
     Arrays.setAll(keys, i -> (keys[i] << positionBits) | i);
     memory.checkInterrupted();

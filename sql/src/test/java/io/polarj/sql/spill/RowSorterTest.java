@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Sorting by prefixes gives the same stable order as comparing the rows. */
 class RowSorterTest {
   private static final String LETTERS = "aAbáß s\t\0z9中";
+  private static final String ASCII = "aAZ_ 9";
   private static final List<Collation> COLLATIONS =
       List.of(
           Collation.BINARY,
@@ -53,7 +54,7 @@ class RowSorterTest {
 
   @Test
   void generatedRowsSortAsTheComparatorOrdersThem() {
-    for (int round = 0; round < 200; round++) {
+    for (int round = 0; round < 1000; round++) {
       List<Field> fields =
           IntStream.range(0, 1 + random.nextInt(6)).mapToObj(_ -> field()).toList();
       boolean[] descending = new boolean[fields.size()];
@@ -66,7 +67,7 @@ class RowSorterTest {
               fields.stream().map(field -> ValueOrder.of(field.type())).toArray(ValueOrder[]::new),
               descending);
       List<Object[]> rows = new ArrayList<>();
-      for (int count = 1024 + random.nextInt(200); count > 0; count--) {
+      for (int count = (round % 5 == 0 ? 1024 : 0) + random.nextInt(200); count > 0; count--) {
         rows.add(
             fields.stream()
                 .map(field -> random.nextInt(20) == 0 ? null : field.values().get())
@@ -98,7 +99,7 @@ class RowSorterTest {
         random.nextBoolean()
             ? Collation.DEFAULT
             : COLLATIONS.get(random.nextInt(COLLATIONS.size()));
-    return switch (random.nextInt(14)) {
+    return switch (random.nextInt(16)) {
       case 0 -> new Field(MySqlTypes.BIGINT, () -> random.nextLong() >> shift);
       case 1 -> new Field(MySqlTypes.INT, () -> random.nextLong(-2, 3));
       case 2 -> new Field(MySqlTypes.UNSIGNED_BIGINT, () -> random.nextLong() >> shift);
@@ -119,8 +120,15 @@ class RowSorterTest {
       case 8, 9 -> new Field(MySqlTypes.string(30, collation), () -> common + text(2 + first));
       case 10 ->
           new Field(MySqlTypes.BIGINT, () -> (random.nextLong(3) << shift) + random.nextLong(2));
+      case 11, 12 -> new Field(MySqlTypes.string(30, collation), () -> ascii(4) + text(3));
       default -> new Field(MySqlTypes.string(30, collation), () -> common + text(10));
     };
+  }
+
+  private String ascii(int length) {
+    StringBuilder text = new StringBuilder();
+    random.ints(length, 0, ASCII.length()).forEach(at -> text.append(ASCII.charAt(at)));
+    return text.toString();
   }
 
   private String text(int maxLength) {

@@ -36,4 +36,9 @@ public record RowOrder(int[] fields, ValueOrder[] orders, boolean[] descending)
   public Prefixes prefixes(List<Object[]> rows, int bits) {
     return SortPrefixes.of(this, rows, bits);
   }
+
+  @Override
+  public Prefixes cheapPrefixes(List<Object[]> rows, int bits) {
+    return SortPrefixes.ofFirstField(this, rows, bits);
+  }
 }

@@ -21,6 +21,7 @@ final class SortPrefixes {
   private static final int MAX_STRING_LENGTH = 256;
 
   private static final int STRING_BYTES = Long.BYTES - 1;
+  private static final int HEAD_LENGTH = 4;
   private static final int MAX_RANKS = 2048;
   private static final int MAX_LONG_DIGITS = 18;
   private static final long NULL = Long.MIN_VALUE;
@@ -55,6 +56,35 @@ final class SortPrefixes {
       decided += packed.freeBits >= 0 ? 1 : 0;
     }
     return new PrefixOrder.Prefixes(packed.prefixes, order.from(decided));
+  }
+
+  /** All rows tie unless the field has exact numbers, or strings that begin with ASCII. */
+  static PrefixOrder.Prefixes ofFirstField(RowOrder order, List<Object[]> rows, int bits) {
+    SortPrefixes packed = new SortPrefixes(rows, bits);
+    long[] numbers = new long[rows.size()];
+    if (order.fields().length > 0
+        && (packed.readNumbers(order.fields()[0], order.orders()[0], numbers)
+            || packed.readHeads(order.fields()[0], order.orders()[0], numbers))) {
+      var _ = packed.appendNumbers(numbers, order.descending()[0]);
+    }
+    return new PrefixOrder.Prefixes(packed.prefixes, order);
+  }
+
+  private boolean readHeads(int field, ValueOrder order, long[] numbers) {
+    Collation collation = order.textCollation();
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] =
+          switch (rows.get(i)[field]) {
+            case null -> NULL;
+            case String text when collation != null ->
+                CollationOrder.asciiHead(collation, text, HEAD_LENGTH);
+            default -> -1;
+          };
+      if (numbers[i] == -1) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns false unless the values are exact numbers of one scale whose digits fit a long. */
