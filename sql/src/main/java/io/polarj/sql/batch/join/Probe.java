@@ -75,7 +75,8 @@ final class Probe implements BatchSource {
     long[] marks = new long[row];
     Arrays.setAll(marks, each -> matched[each] ? 1 : 0);
     return batch.withFields(
-        join.width(), field -> field == join.width() - 1 ? Vector.integers(marks) : batch.field(field));
+        join.width(),
+        field -> field == join.width() - 1 ? Vector.integers(marks) : batch.field(field));
   }
 
   private Batch allRows(IntPredicate test) {

@@ -55,11 +55,14 @@ public final class StatementTables {
   /** Returns the tables in the order of {@code defs}, or null if DDL has changed one of them. */
   public static Table[] open(
       Session session, Transaction transaction, List<TableDef> defs, Predicate<TableDef> written) {
+    if (defs.size() == 1) {
+      TableDef only = defs.getFirst();
+      Table table = session.tables().openChecked(transaction, only, written.test(only));
+      return matches(table, only) ? new Table[] {table} : null;
+    }
     Integer[] order = new Integer[defs.size()];
     Arrays.setAll(order, i -> i);
-    if (order.length > 1) {
-      Arrays.sort(order, Comparator.comparing(i -> ObjectName.of(defs.get(i))));
-    }
+    Arrays.sort(order, Comparator.comparing(i -> ObjectName.of(defs.get(i))));
     Table[] tables = new Table[defs.size()];
     boolean unchanged = true;
     for (int i : order) {

@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
 public final class VariableValues {
   public static final VariableValues DEFAULTS = new VariableValues(new IdentityHashMap<>());
 
+  /** Stands for a value that was set to null. */
+  private static final Object NULL = new Object();
+
   private final IdentityHashMap<SystemVariable<?>, Object> changed;
 
   private VariableValues(IdentityHashMap<SystemVariable<?>, Object> changed) {
@@ -17,7 +20,8 @@ public final class VariableValues {
 
   @SuppressWarnings("unchecked") // with() stores only a T under a SystemVariable<T>
   public <T> T get(SystemVariable<T> variable) {
-    return (T) changed.getOrDefault(variable, variable.initial());
+    Object value = changed.get(variable);
+    return value == null ? variable.initial() : value == NULL ? null : (T) value;
   }
 
   /** Returns a copy with one value replaced, without validation. */
@@ -26,7 +30,7 @@ public final class VariableValues {
     if (Objects.equals(value, variable.initial())) {
       copy.remove(variable);
     } else {
-      copy.put(variable, value);
+      copy.put(variable, value == null ? NULL : value);
     }
     return new VariableValues(copy);
   }

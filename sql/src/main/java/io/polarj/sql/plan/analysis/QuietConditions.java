@@ -1,7 +1,5 @@
 package io.polarj.sql.plan.analysis;
 
-import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Project;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.batch.kernel.Compare;
 import io.polarj.sql.batch.vector.Form;
@@ -10,6 +8,8 @@ import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -47,7 +47,8 @@ public final class QuietConditions {
             rel,
             each ->
                 !Subtree.expressions(each).stream()
-                    .allMatch(node -> (each instanceof Project && isValue(node)) || raisesNothing(node)));
+                    .allMatch(
+                        node -> (each instanceof Project && isValue(node)) || raisesNothing(node)));
   }
 
   /** Whether the condition is quiet, and its constants cannot warn or fail either. */

@@ -1,10 +1,9 @@
 package io.polarj.sql.plan.batch;
 
-import java.util.Set;
-import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.batch.join.BatchJoin;
 import io.polarj.sql.parse.ast.TableHints;
 import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.plan.join.Decorrelated;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.join.GroupedSubQuery;
@@ -13,6 +12,7 @@ import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import io.polarj.sql.plan.rewrite.SubQueryBody;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
@@ -37,7 +37,8 @@ final class SubQueryJoins {
   private static final double PROBE_COST = 10;
 
   /** An EXISTS or IN, as the rows of the subquery and the conditions of a join with them. */
-  private record Membership(RexSubQuery query, RelNode inner, List<RexNode> conditions, boolean negated) {
+  private record Membership(
+      RexSubQuery query, RelNode inner, List<RexNode> conditions, boolean negated) {
     boolean isNotIn() {
       return negated && query.isA(SqlKind.IN);
     }
@@ -59,14 +60,18 @@ final class SubQueryJoins {
 
   Candidate filtered(RexNode condition) {
     Membership test = membership(condition);
-    return (test != null ? matching(test) : withAggregates(withMarks(condition))).placed(0, outerWidth);
+    return (test != null ? matching(test) : withAggregates(withMarks(condition)))
+        .placed(0, outerWidth);
   }
 
   private Candidate matching(Membership test) {
     BatchJoin.Kind kind =
-        test.isNotIn() ? BatchJoin.Kind.NOT_IN : test.negated ? BatchJoin.Kind.ANTI : BatchJoin.Kind.SEMI;
+        test.isNotIn()
+            ? BatchJoin.Kind.NOT_IN
+            : test.negated ? BatchJoin.Kind.ANTI : BatchJoin.Kind.SEMI;
     planner.joined().add(test.query);
-    return join(kind, test.inner, test.conditions, rows.rows() * Conditions.selectivity(test.query));
+    return join(
+        kind, test.inner, test.conditions, rows.rows() * Conditions.selectivity(test.query));
   }
 
   /** A mark is 0 where IN is NULL, which makes no difference among the alternatives of a filter. */
@@ -95,7 +100,8 @@ final class SubQueryJoins {
   private @Nullable Membership membership(RexNode condition) {
     boolean negated = condition.isA(SqlKind.NOT);
     RexNode positive = negated ? ((RexCall) condition).getOperands().getFirst() : condition;
-    if (!(positive instanceof RexSubQuery query) || !query.isA(Set.of(SqlKind.EXISTS, SqlKind.IN))) {
+    if (!(positive instanceof RexSubQuery query)
+        || !query.isA(Set.of(SqlKind.EXISTS, SqlKind.IN))) {
       return null;
     }
     Decorrelated inner = Decorrelated.forJoin(query);

@@ -66,7 +66,9 @@ public final class HintedVariables implements AutoCloseable {
 
   /** Reports the values that were adjusted, skipped or without effect. */
   public void warn(Session session) {
-    warnings.forEach(session.warnings()::add);
+    if (this != NONE) {
+      warnings.forEach(session.warnings()::add);
+    }
   }
 
   @Override
