@@ -1,5 +1,7 @@
 package io.polarj.polarctrl.client;
 
+import io.polarj.polarctrl.protocol.InstanceRequest;
+import io.polarj.polarctrl.protocol.InstancesReply;
 import io.polarj.polarctrl.protocol.LogGrantReply;
 import io.polarj.polarctrl.protocol.StatusReply;
 import io.polarj.polarctrl.protocol.VolumeInfo;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongFunction;
 
 /**
  * A blocking {@link PolarCtrlClient} for tools, mounts and launchers. It must not be used on an
@@ -57,6 +60,14 @@ public final class BlockingPolarCtrl {
 
   public StatusReply status() throws IOException {
     return await(client.status());
+  }
+
+  public StatusReply status(String scope) throws IOException {
+    return await(client.status(scope));
+  }
+
+  public InstancesReply instances(LongFunction<InstanceRequest> request) throws IOException {
+    return await(client.instances(request));
   }
 
   private static <T> T await(CompletableFuture<T> future) throws IOException {

@@ -14,6 +14,8 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.FilesChanged;
 import io.polarj.polarctrl.protocol.FindVolume;
 import io.polarj.polarctrl.protocol.GrowVolume;
+import io.polarj.polarctrl.protocol.InstanceRequest;
+import io.polarj.polarctrl.protocol.InstancesReply;
 import io.polarj.polarctrl.protocol.LogGrantReply;
 import io.polarj.polarctrl.protocol.ReadLogGrant;
 import io.polarj.polarctrl.protocol.Refusal;
@@ -185,7 +187,17 @@ public final class PolarCtrlClient {
   }
 
   public CompletableFuture<StatusReply> status() {
-    return ask(StatusRequest::new, SHORT_TIMEOUT_NANOS, StatusReply.class::cast);
+    return status("");
+  }
+
+  /** See {@link StatusRequest}. */
+  public CompletableFuture<StatusReply> status(String scope) {
+    return ask(id -> new StatusRequest(id, scope), SHORT_TIMEOUT_NANOS, StatusReply.class::cast);
+  }
+
+  /** {@code request} gets the request's ID. */
+  public CompletableFuture<InstancesReply> instances(LongFunction<InstanceRequest> request) {
+    return ask(request::apply, SHORT_TIMEOUT_NANOS, InstancesReply.class::cast);
   }
 
   private <T> CompletableFuture<T> ask(

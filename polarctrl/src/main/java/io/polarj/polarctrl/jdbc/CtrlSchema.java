@@ -103,6 +103,10 @@ final class CtrlSchema {
     create(
         connection,
         "CREATE TABLE log_grant (volume VARCHAR(255) NOT NULL PRIMARY KEY, encoded TEXT NOT NULL)");
+    // Likewise: it stays empty until format level 0.6, and release 0.5 ignores it.
+    create(
+        connection,
+        "CREATE TABLE db_instance (name VARCHAR(255) NOT NULL PRIMARY KEY, encoded TEXT NOT NULL)");
     write(connection, clusterId, found);
   }
 
@@ -134,7 +138,7 @@ final class CtrlSchema {
     }
   }
 
-  private static boolean hasTable(Connection connection, String table) throws SQLException {
+  static boolean hasTable(Connection connection, String table) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     try (ResultSet tables =
         database.getTables(connection.getCatalog(), connection.getSchema(), "%", null)) {

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.jdbc;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.store.OrphanedReplica;
@@ -211,6 +212,13 @@ public final class JdbcCtrlStore implements CtrlStore {
     for (OrphanedReplica orphan : change.clearedOrphans()) {
       chunks.deleteOrphan(orphan);
     }
+    for (InstanceRecord record : change.instances()) {
+      new InstanceRows(sql).replace(record);
+    }
+    for (InstanceRecord record : change.purgedInstances()) {
+      new InstanceRows(sql).delete(record);
+      new TopologyRows(sql).delete(record.scope());
+    }
   }
 
   @Override
@@ -243,6 +251,11 @@ public final class JdbcCtrlStore implements CtrlStore {
           sql.update("DELETE FROM log_grant WHERE volume = ?", volume);
           sql.update("INSERT INTO log_grant VALUES (?, ?)", volume, grant);
         });
+  }
+
+  @Override
+  public List<InstanceRecord> loadInstances() {
+    return read("the instances", sql -> new InstanceRows(sql).load());
   }
 
   private <T> T read(String what, StoreSession.Query<T> query) {

@@ -37,8 +37,7 @@ record TopologyRows(Sql sql) {
   void replace(Topology topology) throws SQLException {
     String volume = topology.volume();
     Appointment appointment = topology.appointment();
-    sql.update("DELETE FROM db_primary WHERE volume = ?", volume);
-    sql.update("DELETE FROM db_node WHERE volume = ?", volume);
+    delete(volume);
     sql.update(
         "INSERT INTO db_primary VALUES (?, ?, ?, ?, ?)",
         volume,
@@ -59,5 +58,10 @@ record TopologyRows(Sql sql) {
           member.replicationAddress().host(),
           member.replicationAddress().port());
     }
+  }
+
+  void delete(String volume) throws SQLException {
+    sql.update("DELETE FROM db_primary WHERE volume = ?", volume);
+    sql.update("DELETE FROM db_node WHERE volume = ?", volume);
   }
 }

@@ -6,6 +6,8 @@ import io.polarj.platform.net.Message;
 import io.polarj.platform.net.MessageCodec;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
+import io.polarj.polarctrl.instance.InstanceFormat;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.GroupMember;
 import java.util.ArrayList;
@@ -41,6 +43,12 @@ public final class CtrlCodec implements MessageCodec {
   private static final int READ_LOG_GRANT = TYPE_BASE + 18;
   private static final int REPLACE_LOG_GRANT = TYPE_BASE + 19;
   private static final int LOG_GRANT_REPLY = TYPE_BASE + 20;
+  private static final int SCOPED_STATUS_REQUEST = TYPE_BASE + 21;
+  private static final int READ_INSTANCES = TYPE_BASE + 22;
+  private static final int CREATE_INSTANCE = TYPE_BASE + 23;
+  private static final int CHANGE_INSTANCE = TYPE_BASE + 24;
+  private static final int ADOPT_INSTANCE = TYPE_BASE + 25;
+  private static final int INSTANCES_REPLY = TYPE_BASE + 26;
 
   private static final int MAX_TEXT_BYTES = 1024;
   private static final int ROUTE_MIN_BYTES = 12;
@@ -119,7 +127,27 @@ public final class CtrlCodec implements MessageCodec {
         putService(out, m.service());
         yield SERVICE_HEARTBEAT;
       }
-      case StatusRequest m -> STATUS_REQUEST;
+      case StatusRequest m when m.scope().isEmpty() -> STATUS_REQUEST;
+      case StatusRequest m -> {
+        putText(out, m.scope());
+        yield SCOPED_STATUS_REQUEST;
+      }
+      case InstanceRequest.Read m -> {
+        putText(out, m.host());
+        yield READ_INSTANCES;
+      }
+      case InstanceRequest.Create m -> {
+        putInstance(out, m.record());
+        yield CREATE_INSTANCE;
+      }
+      case InstanceRequest.Change m -> {
+        putInstance(out, m.record());
+        yield CHANGE_INSTANCE;
+      }
+      case InstanceRequest.Adopt m -> {
+        putInstance(out, m.record());
+        yield ADOPT_INSTANCE;
+      }
       case ReadLogGrant m -> {
         putText(out, m.volume());
         yield READ_LOG_GRANT;
@@ -162,6 +190,13 @@ public final class CtrlCodec implements MessageCodec {
         out.putString(m.grant()).putBoolean(m.replaced()).putInt(m.drainingNodes().size());
         m.drainingNodes().forEach(out::putInt);
         yield LOG_GRANT_REPLY;
+      }
+      case InstancesReply m -> {
+        out.putInt(m.records().size());
+        m.records().forEach(record -> putInstance(out, record));
+        out.putInt(m.liveHosts().size());
+        m.liveHosts().forEach(host -> putText(out, host));
+        yield INSTANCES_REPLY;
       }
       case StatusReply m -> {
         out.putLong(m.clusterId());
@@ -212,6 +247,16 @@ public final class CtrlCodec implements MessageCodec {
           new LogGrantReply(
               id, in.getString(), in.getBoolean(), list(in, Integer.BYTES, MessageReader::getInt));
       case STATUS_REQUEST -> new StatusRequest(id);
+      case SCOPED_STATUS_REQUEST -> new StatusRequest(id, text(in));
+      case READ_INSTANCES -> new InstanceRequest.Read(id, text(in));
+      case CREATE_INSTANCE -> new InstanceRequest.Create(id, instance(in));
+      case CHANGE_INSTANCE -> new InstanceRequest.Change(id, instance(in));
+      case ADOPT_INSTANCE -> new InstanceRequest.Adopt(id, instance(in));
+      case INSTANCES_REPLY ->
+          new InstancesReply(
+              id,
+              list(in, Integer.BYTES, CtrlCodec::instance),
+              list(in, Integer.BYTES, CtrlCodec::text));
       case STATUS_REPLY ->
           new StatusReply(
               id,
@@ -221,6 +266,14 @@ public final class CtrlCodec implements MessageCodec {
               list(in, VOLUME_MIN_BYTES, CtrlCodec::volume));
       default -> throw new MalformedMessageException("unknown PolarCtrl message type " + typeId);
     };
+  }
+
+  private static void putInstance(MessageWriter out, InstanceRecord record) {
+    out.putString(InstanceFormat.encode(record));
+  }
+
+  private static InstanceRecord instance(MessageReader in) {
+    return InstanceFormat.decode(in.getString());
   }
 
   private static void putVolume(MessageWriter out, VolumeInfo volume) {

@@ -8,6 +8,7 @@ public sealed interface CtrlReply extends CtrlMessage
         WriterReply,
         ServiceHeartbeatReply,
         StatusReply,
+        InstancesReply,
         LogGrantReply {
   default CtrlStatus status() {
     return CtrlStatus.OK;

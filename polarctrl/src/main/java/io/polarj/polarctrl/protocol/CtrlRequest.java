@@ -13,5 +13,6 @@ public sealed interface CtrlRequest extends CtrlMessage
         ReleaseWriter,
         ServiceHeartbeat,
         StatusRequest,
+        InstanceRequest,
         ReadLogGrant,
         ReplaceLogGrant {}

@@ -62,4 +62,19 @@ public record ServiceInfo(
     Objects.requireNonNull(state, "state");
     details = Collections.unmodifiableMap(new TreeMap<>(details));
   }
+
+  public ServiceInfo withName(String other) {
+    return new ServiceInfo(
+        other,
+        kind,
+        incarnation,
+        address,
+        replicationPort,
+        volume,
+        durableLsn,
+        appliedLsn,
+        epoch,
+        state,
+        details);
+  }
 }

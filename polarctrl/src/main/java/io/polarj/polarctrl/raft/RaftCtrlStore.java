@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.raft;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.store.StoreChange;
@@ -78,6 +79,11 @@ final class RaftCtrlStore implements CtrlStore {
   @Override
   public void saveLogGrant(String volume, String grant) {
     write(new StoreWrite(new StoreChange(), List.of(), Map.of(), List.of(), Map.of(volume, grant)));
+  }
+
+  @Override
+  public List<InstanceRecord> loadInstances() {
+    return member.stateMachine().read(CtrlStore::loadInstances);
   }
 
   private void write(StoreWrite write) {

@@ -3,6 +3,8 @@ package io.polarj.polarctrl.raft;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
+import io.polarj.polarctrl.instance.InstanceFormat;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.store.NodeAdmin;
 import io.polarj.polarctrl.store.OrphanedReplica;
@@ -34,11 +36,15 @@ import java.util.function.Function;
 final class StoreFormat {
   private static final int VERSION = 1;
 
+  /** Appends the instances. Only a write that has any uses it, so release 0.5 reads all others. */
+  private static final int WITH_INSTANCES = 2;
+
   private StoreFormat() {}
 
   static void write(MessageWriter out, StoreWrite write) {
     StoreChange change = write.change();
-    out.putByte(VERSION);
+    boolean instances = !change.instances().isEmpty() || !change.purgedInstances().isEmpty();
+    out.putByte(instances ? WITH_INSTANCES : VERSION);
     putAll(out, change.nodes(), StoreFormat::putNode);
     putAll(out, change.volumes(), StoreFormat::putVolume);
     putAll(out, change.placements(), StoreFormat::putPlacement);
@@ -63,14 +69,19 @@ final class StoreFormat {
         out,
         new TreeMap<>(write.logGrants()).entrySet(),
         (_, grant) -> out.putString(grant.getKey()).putString(grant.getValue()));
+    if (instances) {
+      for (List<InstanceRecord> records : List.of(change.instances(), change.purgedInstances())) {
+        putAll(out, records, (_, record) -> out.putString(InstanceFormat.encode(record)));
+      }
+    }
   }
 
   static StoreWrite read(MessageReader in) {
     int version = in.getByte();
-    if (version != VERSION) {
+    if (version != VERSION && version != WITH_INSTANCES) {
       throw new IllegalStateException(
           "the store holds data of format %d, but this release reads format %d; use the newer release"
-              .formatted(version, VERSION));
+              .formatted(version, WITH_INSTANCES));
     }
     StoreChange change = new StoreChange();
     all(in, StoreFormat::node).forEach(change::node);
@@ -94,6 +105,10 @@ final class StoreFormat {
     Map<String, String> grants = new TreeMap<>();
     all(in, _ -> Map.entry(in.getString(), in.getString()))
         .forEach(grant -> grants.put(grant.getKey(), grant.getValue()));
+    if (version == WITH_INSTANCES) {
+      all(in, _ -> InstanceFormat.decode(in.getString())).forEach(change::instance);
+      all(in, _ -> InstanceFormat.decode(in.getString())).forEach(change::purged);
+    }
     return new StoreWrite(change, newChunks, requests, topologies, grants);
   }
 

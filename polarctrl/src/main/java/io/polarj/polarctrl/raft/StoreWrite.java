@@ -43,6 +43,7 @@ record StoreWrite(
     state.orphans().forEach(change::orphan);
     state.snapshots().forEach(change::snapshot);
     state.orders().forEach(change::order);
+    store.loadInstances().forEach(change::instance);
     return new StoreWrite(
         change, List.of(), state.writerRequests(), store.loadTopologies(), store.loadLogGrants());
   }

@@ -12,9 +12,11 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.FilesChanged;
 import io.polarj.polarctrl.protocol.FindVolume;
 import io.polarj.polarctrl.protocol.GrowVolume;
+import io.polarj.polarctrl.protocol.InstanceRequest;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.ReadLogGrant;
 import io.polarj.polarctrl.protocol.Refusal;
+import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.protocol.ReleaseWriter;
 import io.polarj.polarctrl.protocol.RenewWriter;
 import io.polarj.polarctrl.protocol.ReplaceLogGrant;
@@ -47,6 +49,7 @@ import io.polarj.polarctrl.state.repair.SurvivorMerge;
 import io.polarj.polarctrl.state.repair.WriterAffinity;
 import io.polarj.polarctrl.state.volume.ControlParts;
 import io.polarj.polarctrl.state.volume.ElectionStorage;
+import io.polarj.polarctrl.state.volume.InstanceTable;
 import io.polarj.polarctrl.state.volume.LogGrants;
 import io.polarj.polarctrl.state.volume.RouteWatchers;
 import io.polarj.polarctrl.state.volume.SnapshotNames;
@@ -117,6 +120,9 @@ public final class ControlPlane {
   private final SurvivorMerge survivors;
   private final PartialChunks partial;
   private final LogGrants logGrants;
+  private final InstanceTable instances;
+  private final InstanceVolumes instanceVolumes;
+  private final InstanceRequests instanceRequests;
   private final Operator operator;
   private final Coordinator coordinator;
 
@@ -169,11 +175,14 @@ public final class ControlPlane {
     survivors = new SurvivorMerge(parts, losses, toNode);
     partial = new PartialChunks(parts, losses);
     logGrants = new LogGrants(volumes, nodes, store);
+    instances = new InstanceTable(store);
     operator =
         new Operator(
             parts, plans, mover, planner, views, snapshots, orders, deletion, losses, survivors,
-            services, logGrants);
-    coordinator = new Coordinator(new ElectionStorage(volumes, store, clock));
+            services, logGrants, instances);
+    instanceVolumes = new InstanceVolumes(instances, volumes, operator, deletion);
+    instanceRequests = new InstanceRequests(instances, volumes, instanceVolumes);
+    coordinator = new Coordinator(new ElectionStorage(volumes, instances, store, clock));
   }
 
   /** Loads the store. Must be called once, before any other method. */
@@ -210,6 +219,7 @@ public final class ControlPlane {
     temporary.tick(now);
     watchers.tick(volumes, now);
     coordinator.tick();
+    instanceVolumes.tick(now);
   }
 
   /** Elects the primaries of databases. */
@@ -291,6 +301,8 @@ public final class ControlPlane {
   public void request(CtrlRequest request, Consumer<CtrlReply> reply) {
     try {
       dispatch(request, reply);
+    } catch (RefusedException e) {
+      reply.accept(new Refusal(request.requestId(), e.status(), e.getMessage()));
     } catch (StoreException e) {
       LOG.error("request {} failed", request, e);
       reply.accept(new Refusal(request.requestId(), CtrlStatus.ERROR, e.getMessage()));
@@ -301,7 +313,11 @@ public final class ControlPlane {
     long now = clock.nanoTime();
     writers.extendLeasesAfterPause(now);
     switch (request) {
-      case CreateVolume m -> creator.create(m, reply, now);
+      case CreateVolume m -> {
+        instances.requireUnclaimed(m.name(), "choose another name");
+        creator.create(m, reply, now);
+      }
+      case InstanceRequest m -> reply.accept(instanceRequests.answer(m, now));
       case GrowVolume m -> creator.grow(m, reply, now);
       case FindVolume m -> volumes.find(m, reply);
       case RouteRequest m -> volumes.route(m, reply);
@@ -339,7 +355,8 @@ public final class ControlPlane {
         settings.clusterId(),
         nodeStatus(now),
         Stream.concat(
-                services.status(now).stream(), store.failure().map(ControlPlane::failing).stream())
+                services.status(request.scope(), now).stream(),
+                store.failure().map(ControlPlane::failing).stream())
             .toList(),
         volumes.infos());
   }

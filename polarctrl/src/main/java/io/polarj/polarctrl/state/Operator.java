@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.state;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.CreateVolume;
 import io.polarj.polarctrl.protocol.CtrlReply;
 import io.polarj.polarctrl.protocol.CtrlStatus;
@@ -20,6 +21,7 @@ import io.polarj.polarctrl.state.repair.PlanTable;
 import io.polarj.polarctrl.state.repair.ReplicaRebuild;
 import io.polarj.polarctrl.state.repair.SurvivorMerge;
 import io.polarj.polarctrl.state.volume.ControlParts;
+import io.polarj.polarctrl.state.volume.InstanceTable;
 import io.polarj.polarctrl.state.volume.LogGrants;
 import io.polarj.polarctrl.state.volume.Recovery;
 import io.polarj.polarctrl.state.volume.SnapshotTable;
@@ -76,6 +78,7 @@ public final class Operator {
   private final ReplicaRebuild rebuild;
   private final ServiceTable services;
   private final LogGrants logGrants;
+  private final InstanceTable instances;
 
   Operator(
       ControlParts parts,
@@ -89,7 +92,9 @@ public final class Operator {
       ChunkLoss losses,
       SurvivorMerge survivors,
       ServiceTable services,
-      LogGrants logGrants) {
+      LogGrants logGrants,
+      InstanceTable instances) {
+    this.instances = instances;
     this.services = services;
     this.logGrants = logGrants;
     this.parts = parts;
@@ -114,7 +119,7 @@ public final class Operator {
 
   /** The last reports of the proxies that are running. */
   public List<ServiceInfo> proxies() {
-    return services.status(now()).stream()
+    return services.status("", now()).stream()
         .filter(status -> status.live() && status.service().kind() == ServiceKind.PROXY)
         .map(ServiceStatus::service)
         .toList();
@@ -122,6 +127,11 @@ public final class Operator {
 
   /** Starts creating a volume. It is complete when its size equals its target. */
   public VolumeView createVolume(String name, long sizeBytes, long chunkBytes, int replicas) {
+    instances.requireUnclaimed(name, "choose another name");
+    return beginVolume(name, sizeBytes, chunkBytes, replicas);
+  }
+
+  VolumeView beginVolume(String name, long sizeBytes, long chunkBytes, int replicas) {
     CreateVolume wanted = new CreateVolume(0, name, sizeBytes, chunkBytes, replicas);
     unlessRefused(reply -> parts.creator().create(wanted, reply, now()));
     return view(name);
@@ -150,6 +160,7 @@ public final class Operator {
 
   /** Deletes a volume. The ChunkServers free its space in the background. */
   public ClusterView deleteVolume(String name, boolean force) {
+    instances.requireUnclaimed(name, "use `polarj instance delete`");
     deletion.delete(volume(name), force, now());
     return cluster();
   }
@@ -207,6 +218,7 @@ public final class Operator {
    * Starts restoring a volume without a writer. It is complete when the snapshot is READY again.
    */
   public SnapshotView restoreSnapshot(String volume, int number) {
+    instances.requireUnclaimed(volume, "restore a backup with `polarj instance create --restore`");
     if (!logGrants.of(volume).isEmpty()) {
       throw new RefusedException(
           CtrlStatus.INVALID,
@@ -217,6 +229,11 @@ public final class Operator {
 
   /** Starts cloning a snapshot. It is complete when the clone's size equals its target. */
   public VolumeView cloneSnapshot(String volume, int number, String name) {
+    instances.requireUnclaimed(name, "choose another name");
+    return beginClone(volume, number, name);
+  }
+
+  VolumeView beginClone(String volume, int number, String name) {
     Volume parent = volume(volume);
     StoredSnapshot snapshot = snapshots.ready(parent, number);
     for (int index = 0; index < parent.info().chunks(); index++) {
@@ -229,6 +246,10 @@ public final class Operator {
     }
     parts.creator().cloneOf(parent, snapshot, name, now());
     return view(name);
+  }
+
+  public List<InstanceRecord> instances() {
+    return instances.all();
   }
 
   public ClusterView cluster() {

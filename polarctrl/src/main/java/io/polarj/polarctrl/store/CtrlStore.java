@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.store;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Topology;
 import java.util.List;
@@ -49,6 +50,9 @@ public interface CtrlStore extends AutoCloseable {
 
   /** Inserts or replaces. */
   void saveLogGrant(String volume, String grant);
+
+  /** The records of the instances, by name. {@link #save} changes them. */
+  List<InstanceRecord> loadInstances();
 
   /**
    * The instance that has taken the store over, or null. Once there is one, nothing can be saved,

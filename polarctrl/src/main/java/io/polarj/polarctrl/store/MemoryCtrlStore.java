@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.store;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.storage.protocol.ChunkId;
@@ -24,6 +25,7 @@ public final class MemoryCtrlStore implements CtrlStore {
   private final TreeMap<Long, Long> writerRequests = new TreeMap<>();
   private final TreeMap<String, Topology> topologies = new TreeMap<>();
   private final TreeMap<String, String> logGrants = new TreeMap<>();
+  private final TreeMap<String, InstanceRecord> instances = new TreeMap<>();
 
   @Override
   public StoredState load() {
@@ -92,6 +94,11 @@ public final class MemoryCtrlStore implements CtrlStore {
       orphans.keySet().removeIf(chunk -> chunk.volume() == volume);
       snapshots.values().removeIf(snapshot -> snapshot.volume() == volume);
     }
+    change.instances().forEach(record -> instances.put(record.name(), record));
+    for (InstanceRecord record : change.purgedInstances()) {
+      instances.remove(record.name());
+      topologies.remove(record.scope());
+    }
     change.ordersDone().forEach(orders::remove);
     change.orders().forEach(order -> orders.put(order.volume(), order));
     for (OrphanedReplica orphan : change.orphans()) {
@@ -144,6 +151,11 @@ public final class MemoryCtrlStore implements CtrlStore {
   @Override
   public void saveLogGrant(String volume, String grant) {
     logGrants.put(volume, grant);
+  }
+
+  @Override
+  public List<InstanceRecord> loadInstances() {
+    return List.copyOf(instances.values());
   }
 
   private static String key(StoredSnapshot snapshot) {

@@ -1,5 +1,6 @@
 package io.polarj.polarctrl.store;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,8 @@ public final class StoreChange {
   private final List<VolumeOrder> orders = new ArrayList<>();
   private final List<Long> done = new ArrayList<>();
   private final List<Long> deleted = new ArrayList<>();
+  private final List<InstanceRecord> instances = new ArrayList<>();
+  private final List<InstanceRecord> purged = new ArrayList<>();
 
   public StoreChange node(StoredNode node) {
     nodes.add(node);
@@ -76,6 +79,25 @@ public final class StoreChange {
   public StoreChange deleted(long volume) {
     deleted.add(volume);
     return order(new VolumeOrder(volume, VolumeOrder.Kind.DELETED));
+  }
+
+  public StoreChange instance(InstanceRecord record) {
+    instances.add(record);
+    return this;
+  }
+
+  /** Removes the record of an instance, and the topology of its nodes. */
+  public StoreChange purged(InstanceRecord record) {
+    purged.add(record);
+    return this;
+  }
+
+  public List<InstanceRecord> instances() {
+    return instances;
+  }
+
+  public List<InstanceRecord> purgedInstances() {
+    return purged;
   }
 
   public List<VolumeOrder> orders() {

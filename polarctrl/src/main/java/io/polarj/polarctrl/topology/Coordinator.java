@@ -31,6 +31,13 @@ public final class Coordinator {
 
     /** Stores the topology durably, or throws. */
     void save(Topology topology);
+
+    /**
+     * False for an instance that has no database, or no longer has one. Its nodes get no answer.
+     */
+    default boolean holdsElection(String volume) {
+      return true;
+    }
   }
 
   private record Subscriber(Link link, long echoNanos, long heardTick) {}
@@ -87,6 +94,7 @@ public final class Coordinator {
    */
   public void tick() {
     tick++;
+    groups.keySet().removeIf(volume -> !storage.holdsElection(volume));
     for (Group group : groups.values()) {
       group
           .subscribers
@@ -99,6 +107,9 @@ public final class Coordinator {
 
   public void onMessage(Link from, TopologyMessage message) {
     switch (message) {
+      case MemberHeartbeat beat when !storage.holdsElection(beat.volume()) -> {}
+      case WatchTopology watch when !storage.holdsElection(watch.volume()) -> {}
+      case TopologyCommand command when !storage.holdsElection(command.volume()) -> {}
       case MemberHeartbeat beat -> {
         Group group = group(beat.volume());
         if (group.election.heartbeat(beat)) {

@@ -7,6 +7,10 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.MalformedMessageException;
 import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
+import io.polarj.polarctrl.instance.InstanceOrigin;
+import io.polarj.polarctrl.instance.InstanceRecord;
+import io.polarj.polarctrl.instance.InstanceSpec;
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.GroupMember;
 import java.util.Arrays;
@@ -21,6 +25,19 @@ final class CtrlCodecTest {
   private static final ServiceInfo SERVICE =
       new ServiceInfo(
           "n", ServiceKind.REPLICA, 1, new Address("h", 2), 3, 4, 5, 6, 7, "up", Map.of());
+  private static final InstanceRecord INSTANCE =
+      new InstanceRecord(
+          "i",
+          -1,
+          2,
+          3,
+          InstanceState.DELETED,
+          new InstanceOrigin("p", 4, 5, 6, 7, 8, 9),
+          10,
+          new InstanceSpec(List.of("b", "a"), 11, 12, 13, true, Map.of("k", "v\n", "l", "")),
+          14,
+          Map.of("a", new InstanceRecord.Outcome(15, "why")));
+
   private final CtrlCodec codec = new CtrlCodec();
 
   static Stream<CtrlMessage> messages() {
@@ -42,6 +59,12 @@ final class CtrlCodecTest {
         new ServiceHeartbeat(12, 1, SERVICE),
         new ServiceHeartbeatReply(13, 5),
         new StatusRequest(14),
+        new StatusRequest(14, INSTANCE.scope()),
+        new InstanceRequest.Read(1, "a"),
+        new InstanceRequest.Create(2, INSTANCE),
+        new InstanceRequest.Change(3, INSTANCE),
+        new InstanceRequest.Adopt(4, INSTANCE),
+        new InstancesReply(5, List.of(INSTANCE), List.of("a")),
         new ReadLogGrant(15, "db"),
         new ReplaceLogGrant(16, "db", 3, "", "g".repeat(3000)),
         new LogGrantReply(17, "grant", true, List.of(101, 102)),

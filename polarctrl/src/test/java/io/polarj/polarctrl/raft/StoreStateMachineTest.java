@@ -38,8 +38,9 @@ final class StoreStateMachineTest {
   @Test
   void anEntryOfANewerFormatIsNotSkipped() {
     byte[] entry = StoreStateMachine.entry(1, false, epoch(1));
-    entry[Long.BYTES + 1]++;
-    assertThatThrownBy(() -> apply(1, entry)).hasMessageContaining("format 2");
+    assertThat(entry[Long.BYTES + 1]).as("the format that release 0.5 reads").isOne();
+    entry[Long.BYTES + 1] = 3;
+    assertThatThrownBy(() -> apply(1, entry)).hasMessageContaining("format 3");
   }
 
   @Test

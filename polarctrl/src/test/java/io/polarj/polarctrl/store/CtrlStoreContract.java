@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.instance.InstanceOrigin;
+import io.polarj.polarctrl.instance.InstanceRecord;
+import io.polarj.polarctrl.instance.InstanceSpec;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Appointment;
 import io.polarj.polarctrl.topology.Member;
@@ -201,6 +204,22 @@ public abstract class CtrlStoreContract {
     }
     try (CtrlStore store = open()) {
       assertThat(store.loadLogGrants()).isEqualTo(Map.of("db", "g".repeat(20_000)));
+    }
+  }
+
+  @Test
+  void anInstanceIsReplacedAndItsPurgeRemovesItsTopology() {
+    InstanceSpec spec = new InstanceSpec(List.of("h"), 1, 4000, 0, true, Map.of("proxy", "off"));
+    InstanceRecord kept = InstanceRecord.of("a", 1, InstanceOrigin.cloneOf("db", 1, 0), spec);
+    InstanceRecord purged = InstanceRecord.of("A", 2, kept.origin(), spec);
+    try (CtrlStore store = open()) {
+      store.save(new StoreChange().instance(kept).instance(purged));
+      store.saveTopology(Topology.empty(purged.scope()));
+      store.save(new StoreChange().instance(kept.withRevision(2)).purged(purged));
+    }
+    try (CtrlStore store = open()) {
+      assertThat(store.loadInstances()).containsExactly(kept.withRevision(2));
+      assertThat(store.loadTopologies()).isEmpty();
     }
   }
 }

@@ -1,9 +1,11 @@
 package io.polarj.polarctrl.state.node;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Database nodes and PolarSwitches, as they last reported. They report again after a restart. */
 public final class ServiceTable {
@@ -32,6 +34,22 @@ public final class ServiceTable {
           long age = nowNanos - entry.heardNanos();
           return new ServiceStatus(entry.info(), age < leaseNanos, age / 1_000_000);
         })
+        .toList();
+  }
+
+  /** The services of an instance under their plain names, or with an empty scope all others. */
+  public List<ServiceStatus> status(String scope, long nowNanos) {
+    Stream<ServiceStatus> all = status(nowNanos).stream();
+    if (scope.isEmpty()) {
+      return all.filter(each -> !InstanceRecord.isScoped(each.service().name())).toList();
+    }
+    String prefix = scope + "/";
+    return all.filter(each -> each.service().name().startsWith(prefix))
+        .map(each ->
+            new ServiceStatus(
+                each.service().withName(each.service().name().substring(prefix.length())),
+                each.live(),
+                each.ageMillis()))
         .toList();
   }
 }

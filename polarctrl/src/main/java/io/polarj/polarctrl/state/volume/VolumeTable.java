@@ -201,7 +201,7 @@ public final class VolumeTable {
   }
 
   /** Whether the volume with this ID was deleted. The ID is never reused. */
-  boolean deleted(long id) {
+  public boolean deleted(long id) {
     return deleted.contains(id);
   }
 
