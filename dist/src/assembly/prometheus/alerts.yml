@@ -13,8 +13,8 @@ groups:
 
       - alert: PolarJNotWritable
         expr: >-
-          max(polarj_db_writable) == 0
-          unless count(polarj_db_role{role="standby"} and on (node) polarj_db_up)
+          max by (database) (polarj_db_writable) == 0
+          unless count(polarj_db_role{role="standby"} and on (database, node) polarj_db_up)
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -38,7 +38,7 @@ groups:
           description: "Check its CPU and its connection to the primary."
 
       - alert: PolarJRedoNotApplied
-        expr: polarj_db_lag_bytes > 2 ^ 30 unless on (node) polarj_db_up == 0
+        expr: polarj_db_lag_bytes > 2 ^ 30 unless on (database, node) polarj_db_up == 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -160,7 +160,7 @@ groups:
       - alert: PolarJDiskFailing
         expr: >-
           polarj_disk_state{state=~"failed|failing|full"} == 1
-          and on (node) polarj_node_lost == 0
+          and on (database, node) polarj_node_lost == 0
         for: 2m
         labels: {severity: critical}
         annotations:

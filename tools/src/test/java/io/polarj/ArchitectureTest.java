@@ -107,6 +107,7 @@ class ArchitectureTest {
     "io.polarj.logstore..",
     "io.polarj.polarctrl.state..",
     "io.polarj.polarctrl.store..",
+    "io.polarj.polarctrl.instance..",
     "io.polarj.polarctrl.protocol..",
     "io.polarj.polarctrl.topology..",
     "io.polarj.proxy.routing..",
@@ -537,7 +538,7 @@ class ArchitectureTest {
         .and()
         .haveRawReturnType(boolean.class)
         .should()
-        .haveNameMatching("equals|usesLog|isBranch|runs|owns|awaits")
+        .haveNameMatching("equals|usesLog|runs|owns|awaits")
         .because(reason)
         .check(server);
   }

@@ -46,9 +46,19 @@ public final class LinkSockets {
   private final MutualTls tls;
 
   private final int ownUserId;
+  private final String instance;
 
   /** Links use TCP with {@code tls}, and Unix sockets without it. */
   public LinkSockets(Optional<MutualTls> tls) {
+    this(tls, "");
+  }
+
+  /**
+   * The links of one instance, whose ID is empty for the default one. The ID is part of a Unix
+   * socket's name, and {@code tls} must be {@linkplain MutualTls#within confined} to it.
+   */
+  public LinkSockets(Optional<MutualTls> tls, String instance) {
+    this.instance = instance;
     this.tls = tls.orElse(null);
     try {
       ownUserId = (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
@@ -62,8 +72,13 @@ public final class LinkSockets {
     return replicationAddress.port() + PORT_AFTER_REPLICATION;
   }
 
-  private static SocketAddress unixAddress(Address replicationAddress) {
-    return new DomainSocketAddress("\0polarj/link/" + replicationAddress);
+  /** Further instances have only ten ports each. */
+  private int linkPort(Address replicationAddress) {
+    return instance.isEmpty() ? port(replicationAddress) : replicationAddress.port() + 1;
+  }
+
+  private SocketAddress unixAddress(Address replicationAddress) {
+    return new DomainSocketAddress("\0polarj/link/" + instance + replicationAddress);
   }
 
   /** Passes the node's incoming links to the server. Returns the action that stops listening. */
@@ -80,7 +95,7 @@ public final class LinkSockets {
     SocketAddress address =
         tls == null
             ? unixAddress(replicationAddress)
-            : new InetSocketAddress(bindHost, port(replicationAddress));
+            : new InetSocketAddress(bindHost, linkPort(replicationAddress));
     ChannelFuture bound = listener.bind(address).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       stop.run();
@@ -119,7 +134,7 @@ public final class LinkSockets {
     if (tls == null) {
       connect.accept(unixAddress(replicationAddress));
     } else {
-      Address node = new Address(replicationAddress.host(), port(replicationAddress));
+      Address node = new Address(replicationAddress.host(), linkPort(replicationAddress));
       HostNames.SYSTEM.resolve(node, loop, connect::accept);
     }
     return trusted;

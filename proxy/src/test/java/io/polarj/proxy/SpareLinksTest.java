@@ -84,4 +84,15 @@ final class SpareLinksTest {
       assertThat(use.outcome.get()).isEmpty();
     }
   }
+
+  @Test
+  void aNodeOfAnotherInstanceAtTheSameAddressIsNotReached() throws Exception {
+    LinkServer server = new LinkServer(() -> null, () -> null, () -> LogPosition.NONE);
+    Runnable stopListening = new LinkSockets(Optional.empty(), "other").listen(node, "", server);
+    try {
+      assertThat(askForThePosition().outcome.get()).isEmpty();
+    } finally {
+      stopListening.run();
+    }
+  }
 }

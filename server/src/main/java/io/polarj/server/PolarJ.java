@@ -7,7 +7,6 @@ import io.polarj.server.backup.command.BackupCommand;
 import io.polarj.server.backup.command.ColdCommand;
 import io.polarj.server.backup.command.KeyCommand;
 import io.polarj.server.backup.command.RestoreCommand;
-import io.polarj.server.branch.BranchCommand;
 import io.polarj.server.check.CheckCommand;
 import io.polarj.server.cluster.Background;
 import io.polarj.server.command.DiskCommand;
@@ -26,6 +25,8 @@ import io.polarj.server.config.SupportedPlatform;
 import io.polarj.server.container.ContainerCommand;
 import io.polarj.server.ctl.CtlCommand;
 import io.polarj.server.ctl.HostCommand;
+import io.polarj.server.instance.BranchCommand;
+import io.polarj.server.instance.InstanceCommand;
 import io.polarj.server.log.LogSetup;
 import io.polarj.server.migrate.MigrateCommand;
 import io.polarj.server.pfs.PfsCommand;
@@ -167,6 +168,7 @@ public final class PolarJ implements Runnable {
             RestoreCommand.class,
             ColdCommand.class,
             KeyCommand.class,
+            InstanceCommand.class,
             BranchCommand.class,
             MigrateCommand.class,
             UpgradeCommand.class,

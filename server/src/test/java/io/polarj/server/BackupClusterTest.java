@@ -6,8 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
-import io.polarj.server.cluster.Branch;
-import io.polarj.server.cluster.BranchProcesses;
+import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
@@ -263,9 +262,11 @@ class BackupClusterTest {
       tool(data, "branch", "create", "trial", "--port", port).done();
       assertThat(onPort(port, "SELECT MAX(note) FROM app.orders")).isEqualTo("first");
 
-      Branch onLostHost = new Branch(data, "trial");
-      new BranchProcesses().kill(onLostHost);
-      Directories.delete(onLostHost.directory());
+      // This is all that PolarCtrl has of a branch whose host was lost before the upgrade.
+      tool(data, "branch", "delete", "trial").done();
+      try (VolumeAdmin volumes = new VolumeAdmin(data)) {
+        volumes.cloneSnapshot(volumes.takeSnapshot("branch-trial").number(), "branch-trial");
+      }
       assertThat(tool(data, "branch", "delete", "trial").err()).contains("another host");
       tool(data, "branch", "delete", "trial", "--force").done();
       assertThat(tool(data, "ctl", "volumes").out()).doesNotContain("trial");

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -91,13 +92,20 @@ public final class ClusterRecord {
 
   /** Replaces the entry of the same kind and location. */
   public void put(Entry entry) throws IOException {
-    String name =
-        "%s-%.16s.json"
-            .formatted(
-                entry.kind.name().toLowerCase(Locale.ROOT),
-                Repository.hash(entry.location.getBytes(UTF_8)));
+    String name = fileName(entry.kind, entry.location);
     PrivateFiles.write(
         PrivateFiles.createDirectories(directory).resolve(name), JSON.writeValueAsString(entry));
+  }
+
+  private static String fileName(Kind kind, String location) {
+    return "%s-%.16s.json"
+        .formatted(kind.name().toLowerCase(Locale.ROOT), Repository.hash(location.getBytes(UTF_8)));
+  }
+
+  /** Whether anything was written to that location. */
+  public boolean mentions(String location) {
+    return Stream.of(Kind.values())
+        .anyMatch(kind -> Files.exists(directory.resolve(fileName(kind, location))));
   }
 
   /** The entries of the target, and of the target that it is a copy of. */

@@ -3,6 +3,7 @@ package io.polarj.server.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.AdminPort;
@@ -75,7 +76,7 @@ public final class CtlClient implements AutoCloseable {
             .map(host -> AdminPort.authority(host, cluster.adminPort()))
             .toList(),
         AdminCredentials.of(settings),
-        cluster.hosts().startAdvice(data).orElse(UNREACHABLE_ADVICE));
+        cluster.hosts().startAdvice(InstanceDirectory.poolOf(data)).orElse(UNREACHABLE_ADVICE));
   }
 
   /** {@code advice} ends the error message if the server does not answer. */

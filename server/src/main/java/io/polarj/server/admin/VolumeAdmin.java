@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  */
 public final class VolumeAdmin implements AutoCloseable {
   private static final String VOLUMES = "/v1/volumes";
-  private static final String SNAPSHOTS = VOLUMES + "/" + ClusterIdentity.VOLUME + "/snapshots";
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Longer than ChunkServers need to report to a PolarCtrl that has just started. */
@@ -44,13 +43,17 @@ public final class VolumeAdmin implements AutoCloseable {
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   private final CtlClient ctrl;
+  private final String database;
+  private final String snapshotsPath;
 
   public VolumeAdmin(Path data) {
     ctrl = CtlClient.local(data);
+    database = ClusterIdentity.require(data).volume();
+    snapshotsPath = CtlClient.volumePath(database) + "/snapshots";
   }
 
   public List<SnapshotView> snapshots() {
-    return List.of(CtlClient.JSON.convertValue(ctrl.get(SNAPSHOTS), SnapshotView[].class));
+    return List.of(CtlClient.JSON.convertValue(ctrl.get(snapshotsPath), SnapshotView[].class));
   }
 
   /**
@@ -86,7 +89,7 @@ public final class VolumeAdmin implements AutoCloseable {
 
   /** Whether every chunk has a leader, and all its replicas have caught up. */
   public boolean fullyReplicated() {
-    JsonNode chunks = ctrl.get("/v1/chunks?volume=" + ClusterIdentity.VOLUME);
+    JsonNode chunks = ctrl.get("/v1/chunks?volume=" + database);
     return Stream.of(CtlClient.JSON.convertValue(chunks, ChunkView[].class))
         .allMatch(chunk ->
             chunk.state() == ChunkState.HEALTHY
@@ -94,12 +97,17 @@ public final class VolumeAdmin implements AutoCloseable {
                 && chunk.replicas().stream().allMatch(ReplicaView::caughtUp));
   }
 
+  /** A snapshot that was begun without a majority could not be deleted again. */
+  public void awaitMajority() {
+    await("taking a snapshot", () -> health(database).blockage().isEmpty());
+  }
+
   /** Takes a snapshot and waits until it can be read. */
   public SnapshotView takeSnapshot(String label) {
-    // A snapshot that was begun without a majority could not be deleted again.
-    await("taking a snapshot", () -> health(ClusterIdentity.VOLUME).blockage().isEmpty());
+    awaitMajority();
     SnapshotView taken =
-        CtlClient.JSON.convertValue(change(SNAPSHOTS, Map.of("name", label)), SnapshotView.class);
+        CtlClient.JSON.convertValue(
+            change(snapshotsPath, Map.of("name", label)), SnapshotView.class);
     await("taking a snapshot", this::idle);
     return taken;
   }
@@ -115,7 +123,7 @@ public final class VolumeAdmin implements AutoCloseable {
       if (unwanted.test(snapshot)
           && snapshot.clones().isEmpty()
           && !snapshot.state().equals("DELETING")) {
-        change(SNAPSHOTS + "/" + snapshot.number() + "/delete", Map.of());
+        change(snapshotsPath + "/" + snapshot.number() + "/delete", Map.of());
         await("deleting a snapshot", this::idle);
       }
     }
@@ -143,7 +151,7 @@ public final class VolumeAdmin implements AutoCloseable {
 
   public void cloneSnapshot(int number, String name) {
     try {
-      change(SNAPSHOTS + "/" + number + "/clone", Map.of("name", name));
+      change(snapshotsPath + "/" + number + "/clone", Map.of("name", name));
     } catch (StartException e) {
       requireSnapshot(number);
       throw e;
@@ -163,13 +171,13 @@ public final class VolumeAdmin implements AutoCloseable {
         .noneMatch(each -> each.number() == number && !each.state().equals("DELETING"))) {
       throw new StartException(
           "snapshot %d was deleted, which PolarCtrl does when full disks block writes%s; check `polarj status`, free space and run the command again"
-              .formatted(number, health(ClusterIdentity.VOLUME).faults()));
+              .formatted(number, health(database).faults()));
     }
   }
 
   /** A warning line if a ChunkServer is down or its disk is not healthy. */
   public Optional<String> degradation() {
-    return Optional.of(health(ClusterIdentity.VOLUME).faults())
+    return Optional.of(health(database).faults())
         .filter(faults -> !faults.isEmpty())
         .map(faults -> "warning: the storage is degraded" + faults + "; see `polarj status`");
   }
@@ -213,17 +221,17 @@ public final class VolumeAdmin implements AutoCloseable {
 
   private StorageHealth health(String volume) {
     return new StorageHealth(
-        volume(ClusterIdentity.VOLUME).path("unavailable").asInt(),
+        volume(database).path("unavailable").asInt(),
         volume(volume).path("delayReason").asText(),
         List.of(CtlClient.JSON.convertValue(ctrl.get("/v1/nodes"), NodeView[].class)));
   }
 
   private void await(String operation, BooleanSupplier done) {
-    await(operation, ClusterIdentity.VOLUME, done);
+    await(operation, database, done);
   }
 
   /** Gives up early if the operation on that volume needs an operator to make progress. */
-  private void await(String operation, String volume, BooleanSupplier done) {
+  public void await(String operation, String volume, BooleanSupplier done) {
     long start = System.nanoTime();
     long unblocked = start;
     while (!done.getAsBoolean()) {

@@ -65,19 +65,19 @@ public final class ScheduledBackups implements AutoCloseable {
     scheduler = new BackupScheduler(policy, source, repository, this::launch, clock);
   }
 
-  /** Empty without a schedule, and on a branch, which has its parent's settings and cluster ID. */
+  /** Empty without a schedule. */
   public static Optional<ScheduledBackups> of(
       Path data,
       ClusterIdentity cluster,
       Settings settings,
       RedoFeed redo,
       UnaryOperator<List<String>> commandLine) {
-    if (cluster.isBranch() || settings.get(BackupKeys.BACKUP_SCHEDULE).isEmpty()) {
+    if (settings.get(BackupKeys.BACKUP_SCHEDULE).isEmpty()) {
       return Optional.empty();
     }
     BackupScheduler.Source source =
         new BackupScheduler.Source(
-            ScheduleOwner.of(cluster.clusterId()), redo.timelines(), redo::formatLevel);
+            ScheduleOwner.of(cluster.instanceId()), redo.timelines(), redo::formatLevel);
     return Optional.of(new ScheduledBackups(data, settings, source, commandLine));
   }
 

@@ -50,7 +50,7 @@ public final class SourceSettings {
   }
 
   /** Adds a margin for the file system's journal and partly used blocks. */
-  static long volumeBytesFor(long fileBytes) {
+  public static long volumeBytesFor(long fileBytes) {
     return fileBytes + fileBytes / 4;
   }
 

@@ -14,7 +14,8 @@ import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.cluster.OfflineCtrl;
 import io.polarj.server.cluster.OfflineEngine;
-import io.polarj.server.command.DataOption;
+import io.polarj.server.command.DatabaseOption;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
@@ -54,7 +55,7 @@ import picocli.CommandLine.Option;
 public final class CheckCommand implements Callable<Integer> {
   private static final int LISTED_CHUNKS = 10;
 
-  @Mixin private DataOption data;
+  @Mixin private DatabaseOption data;
 
   @Option(
       names = "--volume",
@@ -74,6 +75,9 @@ public final class CheckCommand implements Callable<Integer> {
     }
     if (cluster == null) {
       throw new StartException("there is no cluster in " + path);
+    }
+    if (!cluster.instance().isDefault()) {
+      return checkRunning(path, RemoteCtrl.running(path));
     }
     if (DataDirectory.inUse(path)) {
       return checkRunning(path, cluster);
@@ -117,7 +121,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int checkRunning(Path path, ClusterIdentity cluster) {
-    if (volume != null && !volume.equals(ClusterIdentity.VOLUME)) {
+    if (volume != null && !volume.equals(cluster.volume())) {
       throw new StartException(
           "while the cluster runs, check that volume with `polarj pfs fsck --volume "
               + volume

@@ -64,12 +64,12 @@ public record ClusterStart(
    * port opens.
    */
   public Cluster run(Consumer<String> progress, Optional<IntConsumer> beforeClients) {
-    return run(progress, beforeClients, new BranchProcesses());
+    return run(progress, beforeClients, RoleHosting.PROCESSES);
   }
 
-  /** The same, for a caller that decides where the branches run. */
+  /** The same, for a caller that decides where further instances run. */
   public Cluster run(
-      Consumer<String> progress, Optional<IntConsumer> beforeClients, BranchLauncher branches) {
+      Consumer<String> progress, Optional<IntConsumer> beforeClients, RoleHosting instances) {
     SupportedPlatform.require();
     DataDirectory directory = DataDirectory.open(data);
     Supervisor supervisor = null;
@@ -80,15 +80,9 @@ public record ClusterStart(
       BackupTargets.checkScheduled(plan.settings());
       prepare(directory, plan);
       Launcher launcher =
-          processes
-              ? new ProcessLauncher(data, plan.cluster(), plan.settings())
-              : new ThreadLauncher(
-                  data,
-                  plan.cluster(),
-                  plan.settings(),
-                  plan.settings().sharedLoops(),
-                  plan.stopLimit());
-      supervisor = new Supervisor(plan, launcher, branches, directory, progress);
+          (processes ? RoleHosting.PROCESSES : RoleHosting.THREADS)
+              .launcher(data, plan.cluster(), plan.settings(), plan.stopLimit());
+      supervisor = new Supervisor(plan, launcher, instances, directory, progress);
       supervisor.start(standby, beforeClients);
       return supervisor;
     } catch (RuntimeException e) {

@@ -4,6 +4,7 @@ import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.RaftKeys;
 import io.polarj.server.config.Settings;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -83,7 +85,11 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
 
   @Override
   public int choosePort() {
-    return ports.firstFree();
+    // The clients of a stopped branch must not reach a replica of this database.
+    return ports.firstFree(
+        InstanceDirectory.records(data).stream()
+            .map(it -> it.spec().ownPort())
+            .collect(Collectors.toSet()));
   }
 
   @Override

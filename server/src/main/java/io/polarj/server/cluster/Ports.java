@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -56,8 +57,18 @@ public record Ports(String host, int primary, int readers) {
   }
 
   /** The lowest free port above the primary's, for an added replica. */
-  int firstFree() {
-    return firstFree(IntStream.rangeClosed(primary + 1, primary + 99));
+  int firstFree(Set<Integer> reserved) {
+    return firstFree(
+        IntStream.rangeClosed(primary + 1, primary + 99).filter(port -> !reserved.contains(port)));
+  }
+
+  public static boolean isFree(String host, int port) {
+    try {
+      bind(host, port);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   private int firstFree(IntStream candidates) {
@@ -80,7 +91,7 @@ public record Ports(String host, int primary, int readers) {
     }
   }
 
-  static void checkFree(String host, int port, String remedy) {
+  public static void checkFree(String host, int port, String remedy) {
     try {
       bind(host, port);
     } catch (UnknownHostException e) {

@@ -29,7 +29,7 @@ final class ProcessLauncher implements Launcher {
     this.data = data;
     this.settings = settings;
     networks = Networks.separate(cluster, settings);
-    handoff = new DescriptorHandoff(cluster.polarCtrl());
+    handoff = new DescriptorHandoff(cluster);
     jvmOptions =
         new RoleJvmOptions(
             settings,

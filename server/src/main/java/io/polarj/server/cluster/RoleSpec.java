@@ -1,5 +1,6 @@
 package io.polarj.server.cluster;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.NodeSpec;
@@ -111,8 +112,19 @@ public sealed interface RoleSpec {
     }
   }
 
-  /** A database node. An unsupervised one, such as a branch's, listens on its ports itself. */
+  /** A database node. An unsupervised one listens on its ports itself. */
   record Node(NodeSpec spec, int readOnlyPort, boolean supervised) implements RoleSpec {
+    /** A node of a further instance. Its replicas share one port. */
+    public static Node of(InstanceRecord instance, String name) {
+      int number = NodeSpec.numberOf(name);
+      int primaryPort = instance.spec().primaryPort();
+      int readPort = instance.isLocal() ? primaryPort : instance.spec().readPort();
+      return new Node(
+          new NodeSpec(name, number, number == 0 ? primaryPort : readPort, primaryPort, true),
+          readPort,
+          true);
+    }
+
     @Override
     public String name() {
       return spec.name();

@@ -72,10 +72,6 @@ final class RunningRoles implements AutoCloseable {
     roles.put(name, role);
   }
 
-  synchronized boolean contains(String name) {
-    return roles.containsKey(name);
-  }
-
   synchronized List<String> names() {
     return List.copyOf(roles.keySet());
   }

@@ -40,7 +40,7 @@ public final class TopologyConnection implements AutoCloseable {
             loop,
             network,
             cluster.polarCtrl(),
-            cluster.volume(),
+            cluster.instance().election(),
             random.nextLong(),
             next -> received(cluster.withClientAddresses(next)));
   }

@@ -1,6 +1,7 @@
 package io.polarj.server.command;
 
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.InstanceDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -16,7 +17,13 @@ public final class DataOption {
     data = directory;
   }
 
+  /** For a command that applies to the whole pool, or only to its default instance. */
   public Path path() {
+    return InstanceDirectory.requirePool(ofAnyInstance());
+  }
+
+  /** An instance's roles and scheduled jobs get its {@link InstanceDirectory}. */
+  Path ofAnyInstance() {
     return data.toAbsolutePath().normalize();
   }
 }

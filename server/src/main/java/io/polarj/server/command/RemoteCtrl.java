@@ -9,6 +9,7 @@ import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -44,9 +45,11 @@ public final class RemoteCtrl implements AutoCloseable {
   /** The identity of the cluster that runs in the directory. */
   public static ClusterIdentity running(Path data) {
     ClusterIdentity cluster = ClusterIdentity.require(data);
-    if (!DataDirectory.inUse(data)) {
+    if (!DataDirectory.inUse(InstanceDirectory.poolOf(data))) {
       throw new StartException(
-          "the cluster in " + data + " is not running; start it with `polarj up`");
+          "the cluster in "
+              + InstanceDirectory.poolOf(data)
+              + " is not running; start it with `polarj up`");
     }
     return cluster;
   }

@@ -4,6 +4,7 @@ import io.polarj.server.cluster.Background;
 import io.polarj.server.cluster.RoleContext;
 import io.polarj.server.cluster.RoleSpec;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
@@ -119,19 +120,31 @@ public final class RoleCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Thread input = Background.haltAtEndOfInput(0);
-    ClusterIdentity cluster = ClusterIdentity.require(data.path());
-    Settings settings = Settings.read(data.path());
-    RoleSpec spec = spec(cluster, settings);
+    ClusterIdentity cluster = ClusterIdentity.require(data.ofAnyInstance());
+    Settings settings = Settings.read(data.ofAnyInstance());
+    RoleSpec spec = inInstance(cluster.instance(), spec(cluster, settings));
     Networks networks =
-        spec instanceof RoleSpec.Node && settings.switchDaemon()
-            ? Networks.throughDaemon(cluster, settings, settings.switchSocket(data.path()))
+        spec instanceof RoleSpec.Node && settings.switchDaemon() && cluster.instance().isDefault()
+            ? Networks.throughDaemon(cluster, settings, settings.switchSocket(data.ofAnyInstance()))
             : Networks.separate(cluster, settings);
-    Role role = spec.start(RoleContext.alone(data.path(), cluster, settings, networks));
+    Role role = spec.start(RoleContext.alone(data.ofAnyInstance(), cluster, settings, networks));
     Runtime.getRuntime().addShutdownHook(new Thread(role::close, "stop"));
     System.out.println("ready " + role.describe());
     System.out.flush();
     input.join();
     return 0;
+  }
+
+  /** A further instance has only nodes, whose ports follow from its record, and proxies. */
+  private static RoleSpec inInstance(Instance instance, RoleSpec spec) {
+    if (instance.isDefault() || spec instanceof RoleSpec.Proxy) {
+      return spec;
+    }
+    if (spec instanceof RoleSpec.Node wanted && wanted.supervised()) {
+      return RoleSpec.Node.of(instance.record().orElseThrow(), wanted.name());
+    }
+    throw new StartException(
+        "the roles of instance " + instance.name() + " start with `polarj instance start`");
   }
 
   private int proxyPort(Settings settings) {

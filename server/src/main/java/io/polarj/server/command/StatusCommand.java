@@ -17,6 +17,8 @@ import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.Instance;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.health.ClusterFacts;
@@ -49,14 +51,14 @@ public final class StatusCommand implements Callable<Integer> {
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
   private static final int HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
-  @Mixin private DataOption data;
+  @Mixin private DatabaseOption data;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
   @Override
   public Integer call() {
-    if (!DataDirectory.inUse(data.path())) {
+    if (!DataDirectory.inUse(InstanceDirectory.poolOf(data.path()))) {
       System.out.println(
           json
               ? toJson(false, List.of(), List.of(), Map.of(), List.of(), List.of()).toPrettyString()
@@ -65,12 +67,18 @@ public final class StatusCommand implements Callable<Integer> {
     }
     try (RemoteCtrl remote = RemoteCtrl.open(data.path());
         TopologyConnection topology = RemoteCtrl.topology(data.path())) {
-      StatusReply status = remote.ctrl().status();
+      Instance database = remote.cluster().instance();
+      if (database.isLocal()) {
+        throw new StartException(
+            "a branch has no status until `polarj upgrade finalize`; see `polarj branch list`");
+      }
+      StatusReply status = remote.ctrl().status(database.scope());
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
       Map<Address, String> instances =
           instances(remote.cluster(), topology.activePolarCtrl(), status);
       List<Finding> findings =
           allRuns(remote.cluster(), status, nodes, instances)
+                  || !database.isDefault()
                   || !Settings.read(data.path()).adminApi()
               ? List.of()
               : diagnose(remote.cluster(), topology);

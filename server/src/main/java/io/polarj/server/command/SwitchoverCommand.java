@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 public final class SwitchoverCommand implements Callable<Integer> {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  @Mixin private DataOption data;
+  @Mixin private DatabaseOption data;
 
   @Option(
       names = "--to",

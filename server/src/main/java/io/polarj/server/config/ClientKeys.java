@@ -11,6 +11,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The settings of the SQL listeners and the proxy. */
@@ -33,6 +34,12 @@ public final class ClientKeys {
           host(),
           "",
           "Address under which clients reach the SQL listeners. If empty, it is mysql.host.");
+  public static final Setting<Optional<PortRange>> INSTANCE_PORTS =
+      SUBJECT.declare(
+          "instance.ports",
+          PortRange.OR_EMPTY,
+          "",
+          "Range from which each new instance or branch gets ten ports. If empty, the 1,000 ports from the cluster's first port plus 200.");
   public static final Setting<Integer> MAX_CONNECTIONS =
       SUBJECT.declare(
           "max.connections",

@@ -1,8 +1,11 @@
 package io.polarj.server.config;
 
 import io.polarj.backup.cold.ColdUsers;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.instance.InstanceOrigin;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.io.IOException;
 import java.io.Reader;
@@ -20,10 +23,11 @@ import java.util.stream.Collectors;
  * What stays the same for a cluster's life, in {@code DIR/cluster.properties}: its number, and the
  * addresses of its roles, which the ChunkServers remember of each other.
  *
+ * @param instance the database that this process works on
  * @param hosts the topology; every host uses the same ports
  */
 public record ClusterIdentity(
-    long clusterId, int basePort, String volume, Hosts hosts, StorageMode mode) {
+    long clusterId, int basePort, Instance instance, Hosts hosts, StorageMode mode) {
   public static final String FILE = "cluster.properties";
   public static final String VOLUME = "db";
 
@@ -37,21 +41,24 @@ public record ClusterIdentity(
 
   /** A cluster of one host. */
   public ClusterIdentity(long clusterId, String host, int basePort, int chunkServers) {
-    this(clusterId, basePort, VOLUME, OneHost.at(host, chunkServers), StorageMode.POLARFS);
+    this(
+        clusterId, basePort, Instance.DEFAULT, OneHost.at(host, chunkServers), StorageMode.POLARFS);
   }
 
   static ClusterIdentity ofHost(long clusterId, int port, Hosts hosts) {
     return new ClusterIdentity(
-        clusterId, port + INTERNAL_PORT_DISTANCE, VOLUME, hosts, StorageMode.POLARFS);
+        clusterId, port + INTERNAL_PORT_DISTANCE, Instance.DEFAULT, hosts, StorageMode.POLARFS);
   }
 
   public ClusterIdentity withMode(StorageMode other) {
-    return new ClusterIdentity(clusterId, basePort, volume, hosts, other);
+    return new ClusterIdentity(clusterId, basePort, instance, hosts, other);
   }
 
-  /** Whether this volume's database is on log nodes and page servers. A branch's never is. */
+  /**
+   * Whether this volume's database is on log nodes and page servers. Only the default one can be.
+   */
   public boolean usesLog() {
-    return mode == StorageMode.LOG && !isBranch();
+    return mode == StorageMode.LOG && instance.isDefault();
   }
 
   /** The address under which other roles reach this host. */
@@ -64,22 +71,46 @@ public record ClusterIdentity(
     return hosts.self().disks().size();
   }
 
-  /** The cluster as a branch sees it: the same storage, with the database on another volume. */
+  /** The same storage, with the database on a temporary clone. */
   public ClusterIdentity onVolume(String name) {
-    return new ClusterIdentity(clusterId, basePort, name, hosts, mode);
+    return new ClusterIdentity(
+        clusterId, basePort, new Instance(name, Optional.empty()), hosts, mode);
   }
 
-  /** How the cold store knows this cluster. */
+  /** The cluster as the roles of a further instance see it. */
+  public ClusterIdentity forInstance(InstanceRecord record) {
+    return new ClusterIdentity(clusterId, basePort, Instance.of(record), hosts, mode);
+  }
+
+  public String volume() {
+    return instance.name();
+  }
+
+  /** The default instance has the cluster's ID. */
+  public long instanceId() {
+    return instance.record().map(InstanceRecord::id).orElse(clusterId);
+  }
+
+  /** The format level that every host reads. PolarCtrl has records only from level 0.6. */
+  public FormatLevel guaranteedLevel() {
+    FormatLevel level = hosts.guaranteedLevel();
+    return instance.registered().isEmpty() || level.atLeast(FormatLevel.V0_6)
+        ? level
+        : FormatLevel.V0_6;
+  }
+
+  /** How the cold store knows this instance. A clone writes in the name of its first ancestor. */
   public ColdUsers.Cluster asColdUser(Path dataDirectory) {
-    return ColdUsers.Cluster.of(clusterId, dataDirectory.toAbsolutePath() + " on " + host());
-  }
-
-  public boolean isBranch() {
-    return !volume.equals(VOLUME);
+    long id = instance.family() == InstanceOrigin.DEFAULT_FAMILY ? clusterId : instance.family();
+    return ColdUsers.Cluster.of(id, dataDirectory.toAbsolutePath() + " on " + host());
   }
 
   /** Returns the identity stored in the directory, or null if it has no cluster yet. */
   public static ClusterIdentity read(Path dataDirectory) {
+    Optional<InstanceDirectory> further = InstanceDirectory.at(dataDirectory);
+    if (further.isPresent()) {
+      return require(further.get().pool()).forInstance(further.get().require());
+    }
     Properties stored = load(dataDirectory);
     if (stored.containsKey(HOST_NAME)) {
       ClusterIdentity identity =
@@ -202,7 +233,10 @@ public record ClusterIdentity(
 
   /** The primary's port when the cluster was created. Only a one-host cluster can change it. */
   public int primaryPort() {
-    return basePort - INTERNAL_PORT_DISTANCE;
+    return instance
+        .record()
+        .map(it -> it.spec().primaryPort())
+        .orElse(basePort - INTERNAL_PORT_DISTANCE);
   }
 
   public TopologyView withClientAddresses(TopologyView view) {
@@ -259,7 +293,7 @@ public record ClusterIdentity(
 
   /** Where a node of a multi-host cluster accepts the clients that other hosts relay. */
   public int relayPort() {
-    return adminPort() + 1;
+    return instance.registered().map(it -> it.spec().relayPort()).orElse(adminPort() + 1);
   }
 
   /** The port of PolarCtrl's admin API. */
@@ -275,6 +309,9 @@ public record ClusterIdentity(
   /** The replication address of a database node. Nodes are numbered from 0. */
   public Address databaseNode(int number) {
     int index = hosts.nodeIndex(number);
-    return index == 0 ? announcer() : new Address(host(), adminPort() + index);
+    return instance
+        .registered()
+        .map(it -> new Address(host(), it.spec().nodePort(index)))
+        .orElse(index == 0 ? announcer() : new Address(host(), adminPort() + index));
   }
 }

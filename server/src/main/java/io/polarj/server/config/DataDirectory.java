@@ -214,7 +214,11 @@ public final class DataDirectory implements AutoCloseable {
       return Address.parse(Files.readString(path.resolve(ADDRESS_FILE)).strip());
     } catch (IOException e) {
       throw new StartException(
-          "the cluster in " + path + " does not serve SQL yet; wait until it is ready", e);
+          InstanceDirectory.at(path)
+              .map(it ->
+                  "this host does not serve instance " + it.name() + "; see `polarj instance list`")
+              .orElse("the cluster in " + path + " does not serve SQL yet; wait until it is ready"),
+          e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.polarj.server.config;
 
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.polarctrl.instance.InstanceSpec;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +68,12 @@ public sealed interface Hosts permits OneHost, SeveralHosts {
 
   /** The position of a database node among the nodes of its host, from 0. */
   int nodeIndex(int number);
+
+  /** The number of hosts that an instance with that many nodes needs. */
+  int hostsFor(int nodes);
+
+  /** The names of an instance's nodes on one host, in the order of their start. */
+  List<String> nodesOf(InstanceSpec instance, String host);
 
   /** Replaces the addresses that the nodes report with those that clients use. */
   TopologyView withClientAddresses(TopologyView view, int primaryPort);

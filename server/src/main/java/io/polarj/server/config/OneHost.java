@@ -2,6 +2,7 @@ package io.polarj.server.config;
 
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.polarctrl.instance.InstanceSpec;
 import io.polarj.polarctrl.topology.Topology;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.nio.file.Path;
@@ -130,5 +131,15 @@ record OneHost(Host self) implements Hosts {
   @Override
   public <T> List<T> queryOthers(Supplier<List<T>> query) {
     return List.of();
+  }
+
+  @Override
+  public int hostsFor(int nodes) {
+    return 1;
+  }
+
+  @Override
+  public List<String> nodesOf(InstanceSpec instance, String host) {
+    return IntStream.rangeClosed(0, instance.replicas()).mapToObj(NodeSpec::name).toList();
   }
 }

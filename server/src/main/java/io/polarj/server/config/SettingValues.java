@@ -95,6 +95,10 @@ final class SettingValues {
     }
   }
 
+  List<Assignment> assignments() {
+    return List.copyOf(assignments.values());
+  }
+
   Map<String, String> users() {
     return Collections.unmodifiableMap(users);
   }

@@ -17,6 +17,7 @@ import io.polarj.platform.disk.DeviceMode;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.polarctrl.config.MoveSettings;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.storage.raft.RaftSettings;
 import io.polarj.storage.repair.ScrubSettings;
 import io.polarj.storage.store.DiskOptions;
@@ -140,6 +141,10 @@ public final class Settings {
    * that file.
    */
   public static Settings read(Path dataDirectory) {
+    Optional<InstanceDirectory> instance = InstanceDirectory.at(dataDirectory);
+    if (instance.isPresent()) {
+      return read(instance.get().pool()).forInstance(instance.get().require());
+    }
     return ClusterIdentity.hostName(dataDirectory)
         .map(host ->
             read(dataDirectory, TopologyFile.read(dataDirectory.resolve(TopologyFile.FILE)), host))
@@ -200,6 +205,14 @@ public final class Settings {
   public static Settings of(Properties properties) {
     SettingValues values = new SettingValues(SettingsFile.assignments("settings", properties, ""));
     return new Settings(values, values.warnings(), Optional.empty());
+  }
+
+  /** The settings of an instance, given these of its pool. */
+  public Settings forInstance(InstanceRecord record) {
+    return new Settings(
+        new SettingValues(InstanceSettings.merge(values.assignments(), record)),
+        List.of(),
+        dataDirectory);
   }
 
   public <T> T get(Setting<T> setting) {

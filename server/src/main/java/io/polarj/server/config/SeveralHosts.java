@@ -2,6 +2,7 @@ package io.polarj.server.config;
 
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.net.tls.MutualTls;
+import io.polarj.polarctrl.instance.InstanceSpec;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -135,5 +136,18 @@ record SeveralHosts(List<Host> all, Host self) implements Hosts {
   @Override
   public <T> List<T> queryOthers(Supplier<List<T>> query) {
     return query.get();
+  }
+
+  @Override
+  public int hostsFor(int nodes) {
+    return nodes;
+  }
+
+  @Override
+  public List<String> nodesOf(InstanceSpec instance, String host) {
+    return all.stream()
+        .filter(each -> each.name().equals(host) && instance.hosts().contains(host))
+        .map(Host::node)
+        .toList();
   }
 }

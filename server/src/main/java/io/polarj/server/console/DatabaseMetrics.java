@@ -38,8 +38,16 @@ final class DatabaseMetrics {
   private DatabaseMetrics() {}
 
   static String render(List<DatabaseProbe.Node> nodes, boolean backupFailed) throws IOException {
+    return render(nodes, backupFailed, List.of());
+  }
+
+  /** Only further instances have the label {@code database}, so that existing series continue. */
+  static String render(
+      List<DatabaseProbe.Node> nodes, boolean backupFailed, List<InstanceProbes.Reading> instances)
+      throws IOException {
     DatabaseMetrics metrics = new DatabaseMetrics();
-    nodes.forEach(metrics::add);
+    nodes.forEach(node -> metrics.add(node, Labels.EMPTY));
+    instances.forEach(metrics::add);
     metrics.gauge(
         "backup_failed",
         "1 if the latest backup of the last day failed",
@@ -53,9 +61,19 @@ final class DatabaseMetrics {
     return text.toString(StandardCharsets.UTF_8);
   }
 
-  private void add(DatabaseProbe.Node node) {
+  private void add(InstanceProbes.Reading instance) {
+    Labels database = Labels.of("database", instance.record().name());
+    gauge(
+        "instance_failing",
+        "1 if the instance should take writes and does not, or a host cannot run it",
+        database,
+        instance.failing() ? 1 : 0);
+    instance.nodes().forEach(node -> add(node, database));
+  }
+
+  private void add(DatabaseProbe.Node node, Labels database) {
     NodeRow row = node.row();
-    Labels labels = Labels.of("node", row.name());
+    Labels labels = database.add("node", row.name());
     gauge("role", "1 for the node's current role", labels.add("role", row.role()), 1);
     gauge("writable", "1 if the node takes writes", labels, row.takesWrites() ? 1 : 0);
     gauge("lag_bytes", "Durable redo that the node has not applied", labels, row.lagBytes());

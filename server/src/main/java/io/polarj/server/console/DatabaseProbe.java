@@ -86,7 +86,7 @@ final class DatabaseProbe implements AutoCloseable {
             loop,
             network,
             cluster.polarCtrl(),
-            ClusterIdentity.VOLUME,
+            cluster.instance().election(),
             clientId,
             next -> viewChanged(cluster.withClientAddresses(next)));
   }
@@ -132,7 +132,9 @@ final class DatabaseProbe implements AutoCloseable {
       }
     }
     List<Node> nodes = new ArrayList<>();
-    for (NodeRow row : NodeRow.of(now, new BlockingPolarCtrl(ctrl).status().services())) {
+    for (NodeRow row :
+        NodeRow.of(
+            now, new BlockingPolarCtrl(ctrl).status(cluster.instance().scope()).services())) {
       CompletableFuture<Reply> reply = replies.get(row.name());
       nodes.add(
           new Node(

@@ -35,6 +35,7 @@ public final class WebConsole implements AdminExtension {
   private final Settings settings;
   private final Networks networks;
   private final Actions actions;
+  private final InstanceProbes instances;
   private volatile PolarCtrlServer ctrl;
   private volatile DatabaseProbe probe;
   private volatile History history;
@@ -53,6 +54,7 @@ public final class WebConsole implements AdminExtension {
     this.settings = settings;
     this.networks = networks;
     this.actions = new Actions(commandLine);
+    this.instances = new InstanceProbes(cluster, settings);
   }
 
   /** The line that {@code polarj up} prints. */
@@ -86,6 +88,11 @@ public final class WebConsole implements AdminExtension {
   public Map<String, Route> routes() {
     Map<String, Route> routes = new HashMap<>(Assets.routes());
     routes.put("GET /v1/database", _ -> database());
+    routes.put(
+        "GET /v1/instances",
+        _ ->
+            Answer.json(
+                200, instances.read(ctrl).stream().map(InstanceProbes.Reading::toJson).toList()));
     routes.put("GET /v1/health", _ -> Answer.json(200, ClusterHealth.findings(probe.facts(ctrl))));
     routes.put(
         "GET /v1/history", query -> Answer.json(200, history.after(query.path("after").asText())));
@@ -107,7 +114,7 @@ public final class WebConsole implements AdminExtension {
             .newest(History.Part.BACKUPS)
             .filter(event -> event.path("severity").asText().equals(Event.Severity.ERROR.name()))
             .isPresent();
-    return DatabaseMetrics.render(probe.nodes(), backupFailed);
+    return DatabaseMetrics.render(probe.nodes(), backupFailed, instances.read(ctrl));
   }
 
   private Answer logBackup(JsonNode body) throws IOException {
@@ -187,6 +194,7 @@ public final class WebConsole implements AdminExtension {
   @Override
   public void close() {
     actions.close();
+    instances.close();
     if (recorder != null) {
       recorder.close();
       probe.close();

@@ -3,6 +3,7 @@ package io.polarj.server.ctl;
 import io.polarj.server.admin.AdminCredentials;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class CtlTarget {
   }
 
   Path data() {
-    return data.toAbsolutePath().normalize();
+    return InstanceDirectory.requirePool(data.toAbsolutePath().normalize());
   }
 
   /** Whether {@code --ctrl} was given, in which case the data directory is not used. */

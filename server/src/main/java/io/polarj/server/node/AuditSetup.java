@@ -20,7 +20,9 @@ final class AuditSetup {
 
   AuditSetup(NodeEnvironment node) {
     Settings settings = node.settings();
-    String name = node.cluster().isBranch() ? node.cluster().volume() : node.spec().name();
+    String name =
+        (node.cluster().instance().isDefault() ? "" : node.cluster().volume() + ".")
+            + node.spec().name();
     log =
         new AuditLog(
             name,
@@ -35,7 +37,7 @@ final class AuditSetup {
     String shared = node.settings().get(LogKeys.AUDIT_DIRECTORY);
     return shared.isEmpty()
         ? node.dataDirectory().resolve("audit")
-        : Path.of(shared, HexFormat.of().toHexDigits(node.cluster().clusterId()));
+        : Path.of(shared, HexFormat.of().toHexDigits(node.cluster().instanceId()));
   }
 
   AuditLog log() {

@@ -45,7 +45,7 @@ final class ColdRegistration implements AutoCloseable {
 
   void start(EngineInfo engine) {
     member.ifPresent(store -> {
-      if (node.cluster().isBranch()) {
+      if (node.cluster().instance().isClone()) {
         store.beginAsBranch();
       } else if (engine.readOnly()) {
         store.beginAsStandby();

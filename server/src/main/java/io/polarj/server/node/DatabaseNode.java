@@ -96,7 +96,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     front = new SqlFront(node, audit.log());
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
-    if (!cluster.isBranch()) {
+    if (!cluster.instance().isLocal()) {
       port.listen(
           node.replicationAddress(),
           new MonitorService(node.loop(), this::currentServer, this::writtenVolume));
@@ -116,7 +116,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
             network,
             cluster.polarCtrl(),
             new NodeAgent.Candidacy(
-                cluster.volume(),
+                cluster.instance().election(),
                 self,
                 node.spec().promotable(),
                 settings.get(FailoverKeys.FAILOVER_TIMEOUT).toMillis()),
@@ -151,7 +151,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   /** Joins the cluster and waits until the node serves in either role. */
   public void join() {
     audit.start();
-    if (!node.cluster().isBranch() && Epoll.isAvailable()) {
+    if (!node.cluster().instance().isLocal() && Epoll.isAvailable()) {
       LinkServer links =
           new LinkServer(
               () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null,
@@ -222,9 +222,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   }
 
   private List<ServiceInfo> report() {
-    if (node.cluster().isBranch()) {
-      return List
-          .of(); // PolarCtrl keys reports by node name, which a branch shares with its parent.
+    if (node.cluster().instance().isLocal()) {
+      return List.of();
     }
     WriterTerm now = term;
     if (now == null) {
@@ -243,7 +242,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         .min(Comparator.naturalOrder())
         .map(report::withCertificate)
         .orElse(report)
-        .of(agent.self(), volumeId);
+        .of(agent.self(), volumeId)
+        .withName(node.cluster().instance().serviceName(name));
   }
 
   /** Starts or stops the replica to match the role, and resigns if the writer has failed. */

@@ -78,9 +78,9 @@ public record NodeEnvironment(
     return ReplicationSettings.defaults();
   }
 
-  /** A node's {@code server_id}: stable, and derived from the cluster so that standbys differ. */
+  /** A node's {@code server_id}: stable, and derived from the instance so that standbys differ. */
   long serverId(int number) {
-    return serverId(cluster.clusterId(), number);
+    return serverId(cluster.instanceId(), number);
   }
 
   static long serverId(long clusterId, int number) {
@@ -88,6 +88,6 @@ public record NodeEnvironment(
   }
 
   String serverUuid(int number) {
-    return new UUID(cluster.clusterId(), number).toString();
+    return new UUID(cluster.instanceId(), number).toString();
   }
 }

@@ -71,15 +71,20 @@ public final class NodeRole implements Role {
   /** Starts a node that receives its clients from the supervisor's process. */
   public NodeRole startRouted() {
     try {
-      PromotionRehearsal.run(
-          environment.dataDirectory().resolve(".warm-up-" + environment.spec().name()));
+      // An instance's only node is promoted at once, which a rehearsal would just delay.
+      if (environment.cluster().instance().record().stream()
+          .allMatch(it -> it.spec().replicas() > 0)) {
+        PromotionRehearsal.run(
+            environment.dataDirectory().resolve(".warm-up-" + environment.spec().name()));
+      }
     } catch (IOException | RuntimeException e) {
       LOG.warn("the warm-up failed, so this node's first statements will be slow", e);
     }
     // The receiver closes last, because ending sessions still use it.
-    Address polarCtrl = environment.cluster().polarCtrl();
+
     return startRouted(_ ->
-        cleanup.addLast(new DescriptorReceiver(polarCtrl, environment.spec().name(), node)::close));
+        cleanup.addLast(
+            new DescriptorReceiver(environment.cluster(), environment.spec().name(), node)::close));
   }
 
   /** Starts a node that receives clients from its host's router, and from those of other hosts. */

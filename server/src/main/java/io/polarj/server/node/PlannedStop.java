@@ -72,7 +72,7 @@ final class PlannedStop {
             node.loop(),
             network,
             node.cluster().polarCtrl(),
-            node.cluster().volume(),
+            node.cluster().instance().election(),
             new SecureRandom().nextLong(),
             this::received)) {
       await(next -> next.states().get(self.name()) != MemberState.REPLICA, ctrlLimit)

@@ -44,6 +44,12 @@ final class PrimaryService implements WriterService {
   PrimaryService(WriterContext context, ColdRegistration cold) throws IOException {
     NodeEnvironment node = context.node();
     boolean fresh = !StoredDatabase.exists(context.access().fileSystem());
+    if (fresh && !node.cluster().instance().isDefault()) {
+      throw new StartException(
+          "volume "
+              + node.cluster().volume()
+              + " holds no database; delete the instance, and restore a backup");
+    }
     epoch = context.access().epoch();
     engine =
         openEngine(
@@ -52,14 +58,12 @@ final class PrimaryService implements WriterService {
     try {
       shipper = RedoSource.start(engine.redo(), engine.bounds(), context.shipping());
       archiver =
-          node.cluster().isBranch()
-              ? Optional.empty()
-              : BackupTargets.startArchiver(
-                  engine,
-                  context.stores(),
-                  node.dataDirectory(),
-                  context.access().volume().sizeBytes(),
-                  node.settings());
+          BackupTargets.startArchiver(
+              engine,
+              context.stores(),
+              node.dataDirectory(),
+              context.access().volume().sizeBytes(),
+              node.settings());
       backups =
           ScheduledBackups.of(
               node.dataDirectory(),
@@ -68,7 +72,7 @@ final class PrimaryService implements WriterService {
               engine.redo(),
               node.jobCommand());
       // A standby may run an older release.
-      if (node.cluster().hosts().guaranteedLevel().atLeast(FormatLevel.NEWEST)
+      if (node.cluster().guaranteedLevel().atLeast(FormatLevel.NEWEST)
           && shipper.standbys().isEmpty()) {
         engine.raiseFormatLevel(FormatLevel.NEWEST);
       }

@@ -19,6 +19,7 @@ import io.polarj.replication.shipping.ShippingMessage.Refused;
 import io.polarj.replication.standby.RedoSource;
 import io.polarj.replication.standby.StandbyNode;
 import io.polarj.replication.standby.StandbyRoles;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.standby.ColdReport;
@@ -119,7 +120,15 @@ final class StandbyRequests implements StandbyEndpoint {
   @Override
   public byte[] execute(String verb, List<String> arguments) {
     try {
-      return switch (StandbyVerb.of(verb, arguments.size())) {
+      StandbyVerb request = StandbyVerb.of(verb, arguments.size());
+      Instance instance = context.node().cluster().instance();
+      if (request.needsDefaultInstance() && !instance.isDefault()) {
+        throw new IOException(
+            "this port leads to instance "
+                + instance.name()
+                + ", but only the default instance has standbys; protect it with backup.archive");
+      }
+      return switch (request) {
         case SHIP -> source().exchange(Base64.getDecoder().decode(arguments.getFirst()));
         case STATE -> state.apply(changing.get()).toBytes();
         case REMOVE -> remove(arguments.getFirst());

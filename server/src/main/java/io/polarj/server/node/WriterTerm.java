@@ -9,6 +9,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.replication.failover.PrimaryLease;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.VolumeAccess;
@@ -70,9 +71,18 @@ final class WriterTerm {
             ? Optional.empty()
             : Optional.of(
                 BinlogFollower.open(
-                    server.context().services(),
-                    server.context().engine(),
-                    Long.toHexString(cluster.clusterId()) + "/" + cluster.volume()));
+                    server.context().services(), server.context().engine(), followerName(cluster)));
+  }
+
+  /**
+   * A copy must not resume its original's replication, even under the original's name. A branch
+   * always comes from the default instance, and keeps the form that release 0.5 has stored.
+   */
+  private static String followerName(ClusterIdentity cluster) {
+    boolean branch = cluster.volume().startsWith(Instance.BRANCH_PREFIX);
+    return Long.toHexString(branch ? cluster.clusterId() : cluster.instanceId())
+        + "/"
+        + cluster.volume();
   }
 
   private static WriterService openService(WriterContext context, ColdRegistration cold) {

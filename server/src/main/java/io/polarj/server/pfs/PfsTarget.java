@@ -15,6 +15,7 @@ import io.polarj.platform.net.Network;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -59,7 +60,7 @@ final class PfsTarget {
   }
 
   Path dataDirectory() {
-    return data.toAbsolutePath().normalize();
+    return InstanceDirectory.requirePool(data.toAbsolutePath().normalize());
   }
 
   /** The writer name that other clients see while a command holds the volume. */
@@ -142,9 +143,19 @@ final class PfsTarget {
 
   /** With {@code takeOver}, fences a live writer: its later writes are rejected. */
   int mountedForWriting(boolean takeOver, Body<RemoteVolume> body) {
+    requireNoInstance();
     return with(
         (cluster, networks) -> RemoteVolume.readWrite(volume, cluster, networks, owner(), takeOver),
         body);
+  }
+
+  /** A stopped instance has no writer that would keep this command out. */
+  private void requireNoInstance() {
+    if (InstanceDirectory.list(dataDirectory()).stream().anyMatch(it -> it.name().equals(volume))) {
+      throw new StartException(
+          "%s: volume %s belongs to the instance of that name; write to a clone of its snapshot instead"
+              .formatted(tool.name(), volume));
+    }
   }
 
   int device(SnapshotOption snapshot, Body<RemoteVolume> body) {
@@ -164,6 +175,7 @@ final class PfsTarget {
   }
 
   int create(RemoteVolume.NewVolume size) {
+    requireNoInstance();
     return with(
         (cluster, networks) -> {
           warn(RemoteVolume.make(volume, cluster, networks, owner(), size));

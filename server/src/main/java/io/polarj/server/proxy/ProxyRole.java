@@ -57,13 +57,16 @@ public final class ProxyRole implements Role {
   public ProxyRole(
       Path data, ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
-    name = cluster.hosts().serviceName("proxy", cluster.hosts().self().name());
+    name =
+        cluster
+            .instance()
+            .serviceName(cluster.hosts().serviceName("proxy", cluster.hosts().self().name()));
     drainLimit = settings.get(FailoverKeys.DRAIN_TIMEOUT);
     logDirectory = data.resolve("log");
     reportReplicas = cluster.hosts().reportReplicas(settings.get(ClientKeys.PROXY_REPORT_REPLICAS));
     server =
         new ProxyServer(
-            new LinkSockets(networks.relayTls()),
+            new LinkSockets(networks.relayTls(), cluster.instance().tag()),
             networks.localNodes(),
             SqlTls.forClients(settings),
             settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
@@ -85,7 +88,7 @@ public final class ProxyRole implements Role {
             loop,
             network,
             cluster.polarCtrl(),
-            cluster.volume(),
+            cluster.instance().election(),
             random.nextLong(),
             server::update);
     PolarCtrlClient polarCtrl = new PolarCtrlClient(loop, network, cluster.polarCtrl());
@@ -110,7 +113,7 @@ public final class ProxyRole implements Role {
       ClusterIdentity cluster, Networks networks, Address replicationAddress, LinkServer links) {
     try {
       Runnable stopListening =
-          new LinkSockets(networks.relayTls())
+          new LinkSockets(networks.relayTls(), cluster.instance().tag())
               .listen(replicationAddress, cluster.bindHost(), links);
       Runnable remove = networks.localNodes().add(replicationAddress, links);
       return () -> {

@@ -29,6 +29,7 @@ import io.polarj.proxy.LocalNodes;
 import io.polarj.replication.protocol.ReplicationCodec;
 import io.polarj.replication.replica.LocalPrimaries;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -38,6 +39,7 @@ import io.polarj.server.security.ClusterSecurity;
 import io.polarj.storage.chunkserver.PeerCodec;
 import io.polarj.storage.protocol.codec.StorageCodec;
 import io.polarj.storage.raft.message.RaftCodec;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -89,6 +91,9 @@ public final class Networks {
 
   /** For a process with all roles of its host. */
   public static Networks together(ClusterIdentity cluster, Settings settings) {
+    if (!cluster.instance().isDefault()) {
+      return separate(cluster, settings); // The storage roles have another hub.
+    }
     Networks networks = new Networks(cluster, settings, new InProcessHub(), null);
     networks.members.add(cluster.localPolarCtrl());
     for (int node = 0; node <= Topology.MAX_MEMBERS; node++) {
@@ -100,11 +105,13 @@ public final class Networks {
   }
 
   public Network forNode(ThreadLoop loop) {
+    Network pool = transport(loop, cluster.clusterId());
     Network outside =
-        switch (settings.transport()) {
-          case TCP -> new TcpNetwork(loop, codecs(), tcpSettings(), tls);
-          case RDMA -> rdma(loop);
-        };
+        cluster
+            .instance()
+            .registered()
+            .<Network>map(it -> new InstanceNetwork(pool, transport(loop, it.id()), it.spec()))
+            .orElse(pool);
     Network bound = new BoundNetwork(outside, cluster.bindHost());
     return new CtrlGroupNetwork(
         hub == null ? bound : new NodeNetwork(hub, loop, bound, members),
@@ -113,7 +120,18 @@ public final class Networks {
 
   /** The protection of relayed clients and proxy links; empty if they never leave this host. */
   public Optional<MutualTls> relayTls() {
-    return cluster.hosts().relayTls(tls);
+    Instance instance = cluster.instance();
+    if (instance.isLocal()) {
+      return Optional.empty();
+    }
+    Optional<MutualTls> host = cluster.hosts().relayTls(tls);
+    try {
+      return host.isEmpty() || instance.isDefault()
+          ? host
+          : Optional.of(host.get().within(instance.tag()));
+    } catch (IOException e) {
+      throw new StartException("cannot read this host's certificates: " + e.getMessage(), e);
+    }
   }
 
   /** The database nodes that this process's proxy reaches without a socket. */
@@ -143,16 +161,22 @@ public final class Networks {
         : DaemonDevice.opener(loop, switchSocket, owner, SwitchSettings.DEFAULT);
   }
 
-  private TcpSettings tcpSettings() {
-    return TcpSettings.forCluster(cluster.clusterId())
+  private Network transport(ThreadLoop loop, long id) {
+    return switch (settings.transport()) {
+      case TCP -> new TcpNetwork(loop, codecs(), tcpSettings(id), tls);
+      case RDMA -> rdma(loop, id);
+    };
+  }
+
+  private TcpSettings tcpSettings(long id) {
+    return TcpSettings.forCluster(id)
         .withConnections(settings.connectionsPerPeer())
         .withHostSockets(settings.hostSockets());
   }
 
-  private Network rdma(EventLoop loop) {
+  private Network rdma(EventLoop loop, long id) {
     try {
-      return RdmaNetwork.open(
-          loop, codecs(), RdmaSettings.forCluster(cluster.clusterId()), settings.idleMode());
+      return RdmaNetwork.open(loop, codecs(), RdmaSettings.forCluster(id), settings.idleMode());
     } catch (RdmaUnavailableException e) {
       throw new StartException(e.getMessage(), e);
     }

@@ -28,13 +28,13 @@ public final class ShortCircuit {
   private ShortCircuit() {}
 
   /**
-   * Log mode has no pages on the volume, a branch keeps to the oldest protocol, and the daemon's
-   * clients sleep in its shared memory, which a wrapping device would prevent.
+   * Log mode has no pages on the volume, a further instance keeps to the oldest protocol, and the
+   * daemon's clients sleep in its shared memory, which a wrapping device would prevent.
    */
   public static Optional<ShortCircuitDevice.Options> forWriter(
       Path dataDirectory, ClusterIdentity cluster, Settings settings) {
     if (cluster.usesLog()
-        || cluster.isBranch()
+        || !cluster.instance().isDefault()
         || settings.switchDaemon()
         || settings.deviceMode() == DeviceMode.FILE
         || cluster.localChunkServers().isEmpty()) {

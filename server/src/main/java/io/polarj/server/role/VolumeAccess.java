@@ -289,16 +289,24 @@ public final class VolumeAccess implements AutoCloseable {
         LIMIT);
   }
 
-  /** Looks up the cluster's volume, which must exist. */
+  /**
+   * Looks up the cluster's volume, which must exist. A later volume of the same name does not
+   * count.
+   */
   public static VolumeInfo find(PolarCtrlClient client, ClusterIdentity cluster) {
     return lookUp(client, cluster)
+        .filter(found ->
+            cluster.instance().registered().stream().allMatch(it -> it.volume() == found.id()))
         .orElseThrow(() -> new StartException("volume " + cluster.volume() + " does not exist"));
   }
 
-  /** Looks up the cluster's volume, and creates it if it is missing. A branch's must exist. */
+  /**
+   * Looks up the cluster's volume, and creates it if it is missing. A further instance's must
+   * exist.
+   */
   public static VolumeInfo findOrCreate(
       PolarCtrlClient client, ClusterIdentity cluster, Settings settings) {
-    if (cluster.isBranch()) {
+    if (!cluster.instance().isDefault()) {
       return find(client, cluster);
     }
     VolumeInfo found = lookUp(client, cluster).orElseGet(() -> create(client, cluster, settings));
@@ -350,7 +358,7 @@ public final class VolumeAccess implements AutoCloseable {
 
   /** If this is a clone of a database in log mode, copies the redo and the pages into it. */
   public void fillClone(Settings settings) throws IOException {
-    if (cluster.isBranch() && LogModeMarker.exists(mount)) {
+    if (!cluster.instance().isDefault() && LogModeMarker.exists(mount)) {
       LogExport.fillClone(logStorage(settings));
     }
   }
@@ -363,7 +371,8 @@ public final class VolumeAccess implements AutoCloseable {
   private synchronized LogStorage logStorage(Settings settings) {
     if (logStorage == null) {
       // Epoch 0 is never current, so a clone cannot take over the original's log.
-      LogDirectory directory = new CtrlLogDirectory(client, cluster.isBranch() ? 0 : epoch());
+      LogDirectory directory =
+          new CtrlLogDirectory(client, cluster.instance().isDefault() ? epoch() : 0);
       logStorage =
           new LogStorage(
               mount, loop, network, directory, CtrlLogDirectory.settings(cluster, settings));
@@ -379,10 +388,10 @@ public final class VolumeAccess implements AutoCloseable {
 
   /**
    * Lets requests use the formats of the database's level. A branch's level can be ahead of the
-   * cluster's, whose ChunkServers it shares, so a branch keeps to the oldest formats.
+   * cluster's, whose ChunkServers it shares, so further instances keep to the oldest formats.
    */
   public void allowFormats(FormatLevel level) {
-    if (!cluster.isBranch()) {
+    if (cluster.instance().isDefault()) {
       mounted.allowFormats(level);
     }
   }

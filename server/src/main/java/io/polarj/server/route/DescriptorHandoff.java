@@ -12,7 +12,7 @@ import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.util.ReferenceCountUtil;
-import io.polarj.platform.net.Address;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.util.HashSet;
@@ -35,11 +35,10 @@ public final class DescriptorHandoff implements Handoff {
   private static final Logger LOG = LoggerFactory.getLogger(DescriptorHandoff.class);
   private static final long ACCEPT_TIMEOUT_SECONDS = 3;
 
-  private final Address cluster;
+  private final ClusterIdentity cluster;
   private final Set<Transfer> toPrimary = new HashSet<>();
 
-  /** {@code cluster} is PolarCtrl's address, which is unique on the host. */
-  public DescriptorHandoff(Address cluster) {
+  public DescriptorHandoff(ClusterIdentity cluster) {
     if (!Epoll.isAvailable()) {
       throw new StartException(
           "--processes needs Netty's epoll library, which failed to load; omit --processes",
@@ -48,8 +47,11 @@ public final class DescriptorHandoff implements Handoff {
     this.cluster = cluster;
   }
 
-  static DomainSocketAddress address(Address cluster, Destination to) {
-    return new DomainSocketAddress("\0polarj/" + cluster + "/" + to.node() + "/" + to.endpoint());
+  /** PolarCtrl's address and the ID of a further instance are each unique on the host. */
+  static DomainSocketAddress address(ClusterIdentity cluster, Destination to) {
+    String database =
+        cluster.instance().isDefault() ? cluster.polarCtrl().toString() : cluster.instance().tag();
+    return new DomainSocketAddress("\0polarj/" + database + "/" + to.node() + "/" + to.endpoint());
   }
 
   @Override

@@ -14,8 +14,8 @@ import io.netty.channel.unix.DomainSocketReadMode;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Listeners;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -29,7 +29,7 @@ public final class DescriptorReceiver implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("client-handoff", true), EpollIoHandler.newFactory());
 
-  public DescriptorReceiver(Address cluster, String name, ClientAcceptor node) {
+  public DescriptorReceiver(ClusterIdentity cluster, String name, ClientAcceptor node) {
     for (Endpoint endpoint : Endpoint.values()) {
       ChannelFuture bound =
           new ServerBootstrap()

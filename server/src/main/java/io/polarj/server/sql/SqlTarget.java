@@ -1,7 +1,7 @@
 package io.polarj.server.sql;
 
 import io.polarj.platform.net.Address;
-import io.polarj.server.command.DataOption;
+import io.polarj.server.command.DatabaseOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
@@ -22,7 +22,7 @@ public final class SqlTarget {
 
   private static final int DEFAULT_PORT = 3406;
 
-  @Mixin private DataOption data;
+  @Mixin private DatabaseOption data;
 
   @Option(
       names = "--host",
@@ -67,6 +67,10 @@ public final class SqlTarget {
   private String certificate;
 
   public Connection connect() {
+    if (data.namesInstance() && (host != null || port != null)) {
+      throw new StartException(
+          "a port selects its instance; give either --instance, or --host and --port");
+    }
     boolean local = host == null && (port == null || DataDirectory.inUse(data.path()));
     Address server =
         local

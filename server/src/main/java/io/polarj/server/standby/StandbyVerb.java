@@ -49,4 +49,12 @@ public enum StandbyVerb {
             new IllegalArgumentException(
                 "this is not a valid STANDBY request; use `polarj standby`"));
   }
+
+  /** Whether only the default instance takes this request. */
+  public boolean needsDefaultInstance() {
+    return switch (this) {
+      case STATE, COLD, STORES, REMEMBER, FORGET -> false;
+      case SHIP, REMOVE, FOLLOW, PROMOTE, SWITCHOVER, RESEED, SUPPORTS, FINALIZE -> true;
+    };
+  }
 }

@@ -96,13 +96,14 @@ function showActions(runs) {
 async function poll() {
   try {
     const routes = ['database', 'cluster', 'nodes', 'chunks', 'plans?all=true', 'actions',
-      'health', `history?after=${history.cursor}`];
-    const [nodes, cluster, servers, chunks, plans, runs, findings, recorded] =
+      'health', 'instances', `history?after=${history.cursor}`];
+    const [nodes, cluster, servers, chunks, plans, runs, findings, instances, recorded] =
       await Promise.all(routes.map(route => request(route)));
     database = nodes;
     merge(recorded);
     panels.showHealth(database, cluster, servers, findings);
     panels.showSchedule(database);
+    panels.showInstances(instances);
     panels.showNodes(database, current().throughput ?? {});
     plot();
     showEvents();

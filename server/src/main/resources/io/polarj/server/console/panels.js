@@ -8,6 +8,7 @@ const MAX_PLANS = 50;
 const CERTIFICATE_WARNING_DAYS = 30;
 const TONES = {
   primary: 'accent', replica: 'good', standby: 'good', down: 'error',
+  running: 'good', failing: 'error',
   UP: 'good', LOST: 'error', RUNNING: 'accent', DONE: 'good', SUCCEEDED: 'good', FAILED: 'error',
 };
 const words = constant => constant.toLowerCase().replaceAll(/[_-]/g, ' ');
@@ -163,6 +164,17 @@ export function showPlacement(servers, chunks) {
     ]),
     element('p.note', `${chunks.filter(healthy).length} of ${chunks.length} chunks are healthy.`,
       shown.length < chunks.length ? ` Showing ${shown.length}, the unhealthy ones first.` : ''));
+}
+
+export function showInstances(instances) {
+  byId('instances').parentElement.style.display = instances.length === 0 ? 'none' : '';
+  show('instances', table(instances, '', [
+    ['Instance', each => [each.name, element('small', each.problems.join('; '))], 'wrap'],
+    ['State', each => state(each.failing ? 'failing' : each.state)],
+    ['Port', each => String(each.port)],
+    ['Nodes', each => each.nodes.map(node => `${node.name} (${node.role})`).join(', '), 'wrap'],
+    ['From', each => each.parent],
+  ]));
 }
 
 export function showRepairs(plans) {

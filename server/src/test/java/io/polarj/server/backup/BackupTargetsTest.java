@@ -7,10 +7,8 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.platform.net.tls.MutualTls;
-import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import io.polarj.server.config.StorageMode;
 import io.polarj.server.security.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -66,16 +64,5 @@ class BackupTargetsTest {
     } finally {
       server.stop(0);
     }
-  }
-
-  @Test
-  void aBranchHasNoSchedule() {
-    Properties values = new Properties();
-    values.setProperty("backup.schedule", "1h");
-    values.setProperty("backup.target", "/backups");
-    ClusterIdentity branch = new ClusterIdentity(1, 3506, "branch-trial", null, StorageMode.LOG);
-    assertThat(
-            ScheduledBackups.of(Path.of("data"), branch, Settings.of(values), null, line -> line))
-        .isEmpty();
   }
 }

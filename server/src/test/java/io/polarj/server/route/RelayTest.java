@@ -144,6 +144,30 @@ final class RelayTest {
     }
   }
 
+  @Test
+  void aRouterPassesANodeOfAnotherInstance() throws IOException {
+    MutualTls host = certificate("pool");
+    Map<String, Address> nodes =
+        Map.of("successor", new Address(HOST, port + 4), "own", new Address(HOST, port + 5));
+    router.close();
+    router =
+        new ClientRouter(
+            HOST,
+            new RelayHandoff(
+                Handoff.inProcess(_ -> null),
+                name -> Optional.ofNullable(nodes.get(name)),
+                host.within("1")));
+    router.listen(port);
+    try (RelayListener _ = new RelayListener(nodes.get("successor"), host.within("2"), new Echo());
+        RelayListener _ = new RelayListener(nodes.get("own"), host.within("1"), new Echo())) {
+      route(
+          false,
+          new Destination("successor", Endpoint.PRIMARY),
+          new Destination("own", Endpoint.REPLICA));
+      connect(Endpoint.REPLICA).close();
+    }
+  }
+
   private void route(boolean primaryChanged, Destination... destinations) {
     router.route(_ -> List.of(destinations), primaryChanged);
     router.stopListening(port); // Waits for the router's loop, and so for the new routes.

@@ -26,7 +26,7 @@ final class BackupSteps {
   static final String RESTORE =
       "restore --from --backup --until --timeline --direct --allow-missing-cold";
   static final String CREATE =
-      "backup create --to --rate --quick --init --include-cold --full --take-over";
+      "backup create --to --rate --quick --init --include-cold --full --take-over --instance";
 
   static final List<Step> STEPS =
       List.of(
@@ -36,14 +36,14 @@ final class BackupSteps {
               (estate, call) -> pruneCold(estate, call, estate.anyRunning()),
               "cold prune"),
           Step.of(ALWAYS, 5, BackupSteps::forgetCluster, "cold forget --cluster"),
-          Step.of(BACKUPS, 1, BackupSteps::forgetTarget, "cold forget --target"),
+          Step.of(BACKUPS, 1, BackupSteps::forgetTarget, "cold forget --target --instance"),
           Step.of(BACKUPS, 1, (estate, call) -> call.run(estate.anyRunning()), "cold init"),
           Step.of(BACKUPS, 8, BackupSteps::create, CREATE),
           Step.of(
               BACKUPS,
               4,
               BackupSteps::prune,
-              "backup prune --from --keep --keep-days --trust-clock --dry-run --quick"),
+              "backup prune --from --keep --keep-days --trust-clock --dry-run --quick --instance"),
           Step.of(BACKUPS, 5, BackupSteps::restore, RESTORE),
           Step.of(BACKUPS, 2, BackupSteps::rotateKey, "key rotate"),
           Step.of(BACKUPS, 1, BackupSteps::logOutcome, "POST /v1/history/backups"),
@@ -84,7 +84,9 @@ final class BackupSteps {
 
   private static void forgetTarget(Estate estate, Call call) {
     Path target = estate.any(estate.targets);
-    if (call.option("--target", target).run(estate.anyRunning())) {
+    Site site = estate.anyRunning();
+    InstanceSteps.select(estate, call, site);
+    if (call.option("--target", target).run(site)) {
       estate.forgottenTargets.add(target);
       giveUp(estate, backup -> backup.target().equals(target));
     }
@@ -106,12 +108,18 @@ final class BackupSteps {
     for (String flag : List.of("--quick", "--init", "--include-cold", "--full", "--take-over")) {
       call.flag(flag, estate.oneIn(4));
     }
-    create(estate, call, estate.anyRunning(), estate.any(estate.targets));
+    Site site = estate.anyRunning();
+    create(
+        estate, call, site, InstanceSteps.select(estate, call, site), estate.any(estate.targets));
   }
 
   static void create(Estate estate, Call call, Site site, Path target) {
+    create(estate, call, site, site.database, target);
+  }
+
+  private static void create(Estate estate, Call call, Site site, Volume volume, Path target) {
     if (call.option("--to", target).option("--rate", 0).run(site)) {
-      estate.backups.add(new Backup(target, stored(target).getLast(), site.database.rows()));
+      estate.backups.add(new Backup(target, stored(target).getLast(), volume.rows()));
     }
   }
 
@@ -143,7 +151,9 @@ final class BackupSteps {
         .flag("--trust-clock", byAge && estate.oneIn(2))
         .flag("--dry-run", dryRun)
         .flag("--quick", estate.oneIn(2));
-    if (call.run(estate.any(estate.sites)) && !dryRun && !byAge) {
+    Site site = estate.any(estate.sites);
+    InstanceSteps.select(estate, call, site);
+    if (call.run(site) && !dryRun && !byAge) {
       List<String> removed = new ArrayList<>(before.subList(0, Math.max(0, before.size() - keep)));
       removed.removeAll(stored(target));
       giveUp(estate, backup -> backup.target().equals(target) && removed.contains(backup.id()));

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.server.PolarJ;
 import io.polarj.server.admin.CtlClient;
-import io.polarj.server.branch.BranchCommand;
-import io.polarj.server.cluster.BranchLauncher;
 import io.polarj.server.config.StartException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -88,7 +86,7 @@ final class Call {
 
   /** Returns whether the call was accepted. Any failure other than a refusal is thrown. */
   boolean run(Site site) {
-    return run(site.data, site.launcher, site::admin);
+    return run(site.data, site::admin);
   }
 
   void require(Site site) {
@@ -97,19 +95,19 @@ final class Call {
 
   /** For a command on a directory without a cluster. */
   void require(Path data) {
-    assertThat(run(data, new LocalBranches(), () -> CtlClient.local(data)))
+    assertThat(run(data, () -> CtlClient.local(data)))
         .as("%s %s: %s", Step.name(form), options, refusal)
         .isTrue();
   }
 
-  private boolean run(Path data, BranchLauncher launcher, Supplier<CtlClient> admin) {
+  private boolean run(Path data, Supplier<CtlClient> admin) {
     return record(
         data,
         () -> {
           if (Step.isRoute(form)) {
             post(admin.get());
           } else {
-            execute(data, launcher);
+            execute(data);
           }
         });
   }
@@ -163,7 +161,7 @@ final class Call {
   }
 
   /** Builds only the innermost command class, because picocli inspects it again each time. */
-  private void execute(Path data, BranchLauncher launcher) {
+  private void execute(Path data) {
     List<String> line = new ArrayList<>(List.of(Step.name(form).split(" ")));
     CommandLine found = PROGRAM;
     while (!line.isEmpty()
@@ -171,8 +169,7 @@ final class Call {
       found = subcommand(found, line.removeFirst());
     }
     Class<?> type = found.getCommand().getClass();
-    CommandLine command =
-        new CommandLine(type == BranchCommand.class ? new BranchCommand(launcher) : type);
+    CommandLine command = new CommandLine(type);
     line.addAll(arguments());
     line.add("--data=" + data);
     AtomicReference<@Nullable Exception> failure = new AtomicReference<>();

@@ -8,7 +8,7 @@ import static io.polarj.tools.operator.Step.Theme.STORAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.server.cluster.Branch;
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.sql.Connection;
@@ -74,7 +74,7 @@ final class ClusterSteps {
     return estate.sites.stream().filter(site -> !site.running()).toList();
   }
 
-  /** The cluster and its branches must start. */
+  /** The cluster and its instances must start. */
   static void start(Estate estate, Call step, Site site) throws IOException, InterruptedException {
     int readers = estate.oneIn(6) ? 1 : 0;
     Call call = step.then(UP).option("--port", site.address.port()).option("--readers", readers);
@@ -82,7 +82,9 @@ final class ClusterSteps {
         .as("the start of %s: %s", site, call.refusal())
         .isTrue();
     site.awaitWriter();
-    assertThat(site.branches()).as("the branches of %s", site).allMatch(Branch::running);
+    assertThat(site.instances())
+        .as("the instances of %s", site)
+        .allMatch(it -> site.serves(it) == (it.state() == InstanceState.RUNNING));
   }
 
   private static void check(Estate estate, Call call) {

@@ -33,7 +33,7 @@ final class FileSteps {
   /** An existing file system must survive. */
   private static void format(Estate estate, Call call) {
     Site site = estate.anyRunning();
-    String name = VolumeSteps.anyName(estate, site);
+    String name = VolumeSteps.anyName(estate);
     call.option("--volume", name)
         .option("--size", VolumeSteps.CHUNK_BYTES)
         .option("--chunk-size", VolumeSteps.CHUNK_BYTES);
@@ -55,7 +55,7 @@ final class FileSteps {
                 .filter(each -> served || each != site.database)
                 .toList());
     if (!served) {
-      BranchSteps.unmount(site, volume);
+      InstanceSteps.unmount(call, site, volume);
     }
     call.option("--volume", volume.name);
     return volume;

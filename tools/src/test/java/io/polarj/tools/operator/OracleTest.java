@@ -3,7 +3,6 @@ package io.polarj.tools.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.backup.repository.Manifest;
-import io.polarj.server.cluster.Branch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ final class OracleTest {
       Site site = estate.found();
       Statements statements = Statements.on(estate, call, site, site.database);
       statements.create("t", true);
-      BranchSteps.create(call.then("branch create --port"), site, "a");
+      InstanceSteps.createBranch(call.then("branch create --port"), site, "a");
       call.then("ctl volume detach").subject("branch-a").require(site);
       call.then("ctl snapshot delete").subject("db").subject(1).require(site);
       site.database.snapshots.clear();
@@ -72,12 +71,12 @@ final class OracleTest {
       Call snapshot =
           call.then("ctl snapshot create --name").subject("db").option("--name", "branch-a");
       snapshot.require(site);
-      BranchSteps.create(call.then("branch create --port"), site, "a");
+      InstanceSteps.createBranch(call.then("branch create --port"), site, "a");
       snapshot.require(site);
       call.then("ctl snapshot create").subject("branch-a").require(site);
       call.then("ctl snapshot clone").subject("branch-a").subject(1).subject("x").require(site);
       assertThat(call.then("branch delete").subject("a").run(site)).isFalse();
-      assertThat(site.branches()).singleElement().matches(Branch::running);
+      assertThat(site.instances()).singleElement().matches(site::serves);
       call.then("ctl volume delete --yes").subject("x").flag("--yes", true).require(site);
       call.then("branch delete").subject("a").require(site);
       assertThat(site.snapshots("db"))

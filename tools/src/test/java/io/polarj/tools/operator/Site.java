@@ -2,11 +2,13 @@ package io.polarj.tools.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.server.admin.CtlClient;
-import io.polarj.server.cluster.Branch;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.RoleHosting;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
 import io.polarj.server.standby.StandbySetup;
@@ -40,12 +42,8 @@ final class Site {
 
   final Path data;
   final Address address;
-  final LocalBranches launcher = new LocalBranches();
   final NavigableMap<String, Volume> volumes = new TreeMap<>();
   final Volume database = new Volume(ClusterIdentity.VOLUME, Content.NONE.with(Rows.EMPTY));
-
-  /** The branch for which each snapshot of the database was taken. */
-  final Map<Integer, String> branchSnapshots = new HashMap<>();
 
   /** Null unless this is a standby. */
   @Nullable Site source;
@@ -79,7 +77,7 @@ final class Site {
   void start(int readers, Optional<StandbySetup> standby) {
     cluster =
         new ClusterStart(data, readers, address.port(), false, standby)
-            .run(_ -> {}, Optional.empty(), launcher);
+            .run(_ -> {}, Optional.empty(), RoleHosting.THREADS);
     admin = CtlClient.local(data);
     loadsFrom = null;
   }
@@ -142,11 +140,17 @@ final class Site {
     }
   }
 
-  /** The branches whose volume the operator has not deleted. */
-  List<Branch> branches() {
-    return Branch.list(data).stream()
-        .filter(branch -> volumes.containsKey(branch.volume()))
-        .toList();
+  /** The further instances, including the branches. */
+  List<InstanceRecord> instances() {
+    return InstanceDirectory.records(data);
+  }
+
+  boolean hasInstance(String name) {
+    return instances().stream().anyMatch(instance -> instance.name().equals(name));
+  }
+
+  boolean serves(InstanceRecord instance) {
+    return new InstanceDirectory(data, instance.name()).serving();
   }
 
   Volume volume(String name) {
@@ -156,9 +160,9 @@ final class Site {
   /** The SQL port of each database that a node serves. */
   Map<Volume, Integer> served() throws IOException {
     Map<Volume, Integer> ports = new LinkedHashMap<>(Map.of(database, address.port()));
-    for (Branch branch : branches()) {
-      if (branch.running()) {
-        ports.put(volume(branch.volume()), branch.requirePort());
+    for (InstanceRecord instance : instances()) {
+      if (serves(instance)) {
+        ports.put(volume(instance.name()), instance.spec().primaryPort());
       }
     }
     return ports;

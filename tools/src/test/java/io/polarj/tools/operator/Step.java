@@ -38,7 +38,7 @@ record Step(Theme theme, int weight, List<String> forms, Action action) {
   static List<Step> all() {
     return Stream.of(
             ClusterSteps.STEPS,
-            BranchSteps.STEPS,
+            InstanceSteps.STEPS,
             VolumeSteps.STEPS,
             FileSteps.STEPS,
             BackupSteps.STEPS,

@@ -4,7 +4,6 @@ import static io.polarj.tools.operator.Step.Theme.FILES;
 import static io.polarj.tools.operator.Step.Theme.VOLUMES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.polarj.server.cluster.Branch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -77,15 +76,9 @@ final class VolumeSteps {
 
   private VolumeSteps() {}
 
-  /**
-   * The name may be in use, but not by a branch without a volume, which would serve the new one.
-   */
-  static String anyName(Estate estate, Site site) {
-    String name = estate.any(NAMES);
-    Step.require(
-        site.volumes.containsKey(name)
-            || Branch.list(site.data).stream().noneMatch(branch -> branch.volume().equals(name)));
-    return name;
+  /** The name may be in use. */
+  static String anyName(Estate estate) {
+    return estate.any(NAMES);
   }
 
   /** A command that waits polls only once a second. */
@@ -101,7 +94,7 @@ final class VolumeSteps {
   /** Creating a volume that exists already must not change it. */
   private static void create(Estate estate, Call call) {
     Site site = estate.anyRunning();
-    String name = anyName(estate, site);
+    String name = anyName(estate);
     mostlyWithoutWaiting(estate, call)
         .argument("name", name)
         .option("--size", CHUNK_BYTES)
@@ -135,7 +128,7 @@ final class VolumeSteps {
     Step.require(volume != site.database || estate.oneIn(4));
     boolean force = volume != site.database && estate.oneIn(2);
     if (force) {
-      BranchSteps.unmount(site, volume);
+      InstanceSteps.unmount(call, site, volume);
     }
     boolean served = site.served().containsKey(volume);
     if (mostlyWithoutWaiting(estate, call)
@@ -145,6 +138,7 @@ final class VolumeSteps {
         .field("force", force)
         .run(site)) {
       assertThat(served).as("a node served the deleted volume").isFalse();
+      assertThat(site.hasInstance(volume.name)).as("an instance had the volume").isFalse();
       site.volumes.remove(volume.name);
     }
   }
@@ -196,13 +190,14 @@ final class VolumeSteps {
     Map.Entry<Integer, Content> snapshot = estate.any(volume.snapshots.entrySet());
     Step.require(volume != site.database || estate.oneIn(4));
     if (!estate.oneIn(4)) {
-      BranchSteps.unmount(site, volume);
+      InstanceSteps.unmount(call, site, volume);
     }
     if (mostlyWithoutWaiting(estate, call)
         .subject(volume.name)
         .subject(snapshot.getKey())
         .run(site)) {
       assertThat(site.served()).as("the volumes that a node serves").doesNotContainKey(volume);
+      assertThat(site.hasInstance(volume.name)).as("an instance has the volume").isFalse();
       volume.content = snapshot.getValue();
       site.settle(volume.name);
     }
@@ -212,7 +207,7 @@ final class VolumeSteps {
     Site site = estate.anyRunning();
     Volume volume = withSnapshot(estate, site);
     Map.Entry<Integer, Content> snapshot = estate.any(volume.snapshots.entrySet());
-    String name = anyName(estate, site);
+    String name = anyName(estate);
     if (call.is("pfs clone")) {
       call.option("--volume", volume.name).option("--snapshot", snapshot.getKey());
     } else {

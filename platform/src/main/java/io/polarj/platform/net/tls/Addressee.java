@@ -18,21 +18,37 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Addressee extends SNIMatcher {
-  private final List<SNIServerName> others;
+  private final List<String> otherHosts;
+
+  /** Begins each name within a {@linkplain MutualTls#within scope}, and is otherwise empty. */
+  private final String prefix;
 
   Addressee(Collection<String> otherHosts) {
+    this(otherHosts, "");
+  }
+
+  private Addressee(Collection<String> otherHosts, String prefix) {
     super(StandardConstants.SNI_HOST_NAME);
-    others = otherHosts.stream().map(Addressee::serverName).toList();
+    this.otherHosts = List.copyOf(otherHosts);
+    this.prefix = prefix;
+  }
+
+  Addressee within(String scope) {
+    return new Addressee(otherHosts, digest(scope) + ".");
+  }
+
+  SNIServerName serverName(String host) {
+    return new SNIHostName(prefix + digest(host));
   }
 
   /** A digest, because a server name admits neither IP addresses nor underscores. */
-  static SNIServerName serverName(String host) {
-    return new SNIHostName(
-        UUID.nameUUIDFromBytes(host.getBytes(StandardCharsets.UTF_8)).toString());
+  private static String digest(String name) {
+    return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
   @Override
   public boolean matches(SNIServerName requested) {
-    return !others.contains(requested);
+    return new String(requested.getEncoded(), StandardCharsets.US_ASCII).startsWith(prefix)
+        && otherHosts.stream().map(this::serverName).noneMatch(requested::equals);
   }
 }

@@ -42,7 +42,11 @@ public final class MutualTls {
 
   /** {@code otherHosts} are the addresses of the other hosts, as the topology spells them. */
   public MutualTls(Path directory, Collection<String> otherHosts) throws IOException {
-    this.addressee = new Addressee(otherHosts);
+    this(directory, new Addressee(otherHosts));
+  }
+
+  private MutualTls(Path directory, Addressee addressee) throws IOException {
+    this.addressee = addressee;
     this.directory = directory;
     this.changes = new FileChanges(directory.resolve(HOST_FILE), directory.resolve(AUTHORITY_FILE));
     this.certificate = HostCertificate.load(directory);
@@ -67,6 +71,11 @@ public final class MutualTls {
     return context;
   }
 
+  /** The same identity, whose server engines refuse the client engines of any other scope. */
+  public MutualTls within(String scope) throws IOException {
+    return new MutualTls(directory, addressee.within(scope));
+  }
+
   public KeyManager keys() {
     return keys;
   }
@@ -79,7 +88,7 @@ public final class MutualTls {
   public SSLEngine clientEngine(String host) {
     SSLEngine engine = engines.create(true);
     SSLParameters parameters = engine.getSSLParameters();
-    parameters.setServerNames(List.of(Addressee.serverName(host)));
+    parameters.setServerNames(List.of(addressee.serverName(host)));
     engine.setSSLParameters(parameters);
     return engine;
   }

@@ -15,9 +15,11 @@ import io.polarj.backup.restore.SchemaChange;
 import io.polarj.backup.schedule.ScheduleOwner;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.admin.HistoryClient;
+import io.polarj.server.backup.TargetUsers;
 import io.polarj.server.command.SizeArgument;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.server.ctl.TextTable;
 import java.io.IOException;
@@ -50,7 +52,7 @@ public final class BackupCommand {
       description =
           "Back up the running database. Stores only changes, and resumes an interrupted backup.")
   void create(
-      @Mixin TargetOptions target,
+      @Mixin TargetOptions.OfDatabase target,
       @Option(
               names = "--rate",
               paramLabel = "SIZE",
@@ -88,9 +90,10 @@ public final class BackupCommand {
         new BackupWriter.Options(
             rate.orElse(BackupWriter.Options.AUTOMATIC_RATE), !quick, init, includeCold, full);
     target.run(repository -> {
+      TargetUsers.requireExclusive(target.data(), repository);
       Manifest backup = backUp(target.data(), repository, options);
       if (takeOver) {
-        ScheduleOwner.of(ClusterIdentity.require(target.data()).clusterId())
+        ScheduleOwner.of(ClusterIdentity.require(target.data()).instanceId())
             .takeOver(repository, backup);
       }
     });
@@ -127,6 +130,9 @@ public final class BackupCommand {
    */
   private static void logInConsole(
       Path data, Repository repository, boolean succeeded, String detail) {
+    if (InstanceDirectory.at(data).isPresent()) {
+      return; // The console's history and its alert are about the default instance.
+    }
     try (HistoryClient console = new HistoryClient(data)) {
       console.reportBackup(repository.location(), succeeded, detail);
     } catch (StartException e) {
@@ -139,7 +145,7 @@ public final class BackupCommand {
       mixinStandardHelpOptions = true,
       description = "Show the backups and the points that can be restored.")
   void list(
-      @Mixin TargetOptions target,
+      @Mixin TargetOptions.OfDatabase target,
       @Option(
               names = "--ddl",
               description = "Also read the archive and show the LSN before each DDL statement.")
@@ -201,14 +207,15 @@ public final class BackupCommand {
       mixinStandardHelpOptions = true,
       description =
           "Read all backups, the archived redo and their cold objects, and show how far they reach. Exits with 1 and names each damaged or missing object.")
-  void verify(@Mixin TargetOptions target) {
+  void verify(@Mixin TargetOptions.OfDatabase target) {
     target.run(repository -> {
       Reach reach = Reach.read(repository, new ClusterRecord(target.data()), System.out::println);
       Inventory inventory = reach.inventory();
       List<String> findings =
           new ArrayList<>(Verification.run(inventory, target.access(), System.out::println));
       // No copy can keep up with a running cluster.
-      boolean mayLag = reach.isCopy() && DataDirectory.inUse(target.data());
+      boolean mayLag =
+          reach.isCopy() && DataDirectory.inUse(InstanceDirectory.poolOf(target.data()));
       if (!mayLag) {
         findings.addAll(reach.shortfalls());
       }
@@ -223,7 +230,7 @@ public final class BackupCommand {
       mixinStandardHelpOptions = true,
       description = "Remove old backups, and the blocks and redo that only they need.")
   void prune(
-      @Mixin TargetOptions target,
+      @Mixin TargetOptions.OfDatabase target,
       @Option(names = "--keep", paramLabel = "N", description = "Keep the newest N backups.")
           Optional<Integer> keep,
       @Option(
@@ -255,6 +262,7 @@ public final class BackupCommand {
                     : Retention.ofAge(count, Duration.ofDays(number)))
             .orElse(Retention.ofCount(count));
     target.run(repository -> {
+      TargetUsers.requireExclusive(target.data(), repository);
       Retention.Pruned pruned = retention.prune(repository, target.access(), dryRun, !quick);
       String verb = dryRun ? "would remove" : "removed";
       pruned.backups().forEach(id -> System.out.println(verb + " backup " + id));

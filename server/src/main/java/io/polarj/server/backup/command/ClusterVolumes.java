@@ -9,11 +9,14 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.mount.ClusterAddress;
 import io.polarj.pfs.mount.RemoteVolume;
 import io.polarj.pfs.volume.Mkfs;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Instance;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.role.Networks;
@@ -23,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,6 +42,11 @@ final class ClusterVolumes implements VolumeWalk.Storage, AutoCloseable {
   private final ClusterAddress address;
   private final Networks networks;
   private final VolumeAdmin admin;
+  private final Instance instance;
+
+  /** The volumes of other families of instances, which register in a cold store on their own. */
+  private final Set<Long> unrelated;
+
   private final Map<Integer, String> labels = new HashMap<>();
 
   /** The epoch of each volume at the start. */
@@ -46,6 +56,12 @@ final class ClusterVolumes implements VolumeWalk.Storage, AutoCloseable {
     ClusterIdentity cluster = RemoteCtrl.running(data);
     address = new ClusterAddress(cluster.clusterId(), cluster.polarCtrl());
     networks = Networks.separate(cluster, settings);
+    instance = cluster.instance();
+    unrelated =
+        InstanceDirectory.records(InstanceDirectory.poolOf(data)).stream()
+            .filter(record -> record.origin().family() != cluster.instance().family())
+            .map(InstanceRecord::volume)
+            .collect(Collectors.toSet());
     admin = new VolumeAdmin(data);
     try {
       admin.allVolumes().forEach(volume -> epochs.put(volume.id(), volume.epoch()));
@@ -58,6 +74,8 @@ final class ClusterVolumes implements VolumeWalk.Storage, AutoCloseable {
   @Override
   public List<Volume> volumes() {
     return admin.allVolumes().stream()
+        .filter(view -> !unrelated.contains(view.id()))
+        .filter(view -> instance.isDefault() || !view.name().equals(ClusterIdentity.VOLUME))
         .map(view -> new Volume(view.id(), view.epoch(), view.name()))
         .toList();
   }
@@ -82,7 +100,7 @@ final class ClusterVolumes implements VolumeWalk.Storage, AutoCloseable {
     if (view.isEmpty()) {
       return Optional.empty();
     }
-    if (!volume.name().equals(ClusterIdentity.VOLUME)) {
+    if (!volume.name().equals(instance.name())) {
       return read("volume " + volume.name(), volume, CURRENT, !view.get().writer().isEmpty());
     }
     // Between two writers, a restore can take the volume back to an older state.

@@ -9,7 +9,7 @@ import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;
-import io.polarj.server.command.DataOption;
+import io.polarj.server.command.DatabaseOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
@@ -56,7 +56,7 @@ public final class ColdCommand {
       mixinStandardHelpOptions = true,
       description =
           "Delete the cold objects that no table, backup, volume, snapshot, branch or other cluster refers to.")
-  void prune(@Mixin DataOption data) {
+  void prune(@Mixin DatabaseOption data) {
     run(
         data.path(),
         (member, settings, standbys) -> {
@@ -80,7 +80,7 @@ public final class ColdCommand {
       name = "forget",
       mixinStandardHelpOptions = true,
       description = "Stop keeping cold objects for a cluster or a backup target that is gone.")
-  void forget(@Mixin DataOption data, @ArgGroup(multiplicity = "1") Forgotten forgotten) {
+  void forget(@Mixin DatabaseOption data, @ArgGroup(multiplicity = "1") Forgotten forgotten) {
     run(
         data.path(),
         (member, settings, _) -> {
@@ -101,7 +101,7 @@ public final class ColdCommand {
       mixinStandardHelpOptions = true,
       description =
           "Accept a cold store that was emptied or replaced on purpose. Lost objects stay lost.")
-  void init(@Mixin DataOption data) {
+  void init(@Mixin DatabaseOption data) {
     run(
         data.path(),
         (member, settings, _) -> {
@@ -117,6 +117,12 @@ public final class ColdCommand {
 
   private static void run(Path data, Action action) {
     ClusterIdentity identity = RemoteCtrl.running(data);
+    if (identity.instance().isClone()) {
+      throw new StartException(
+          "instance "
+              + identity.volume()
+              + " shares the cold store of its first ancestor; run the command for that instance");
+    }
     Settings settings = Settings.read(data);
     try (ColdTarget target =
         settings

@@ -6,9 +6,11 @@ import io.polarj.backup.repository.Workers;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.command.DataOption;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,15 +31,18 @@ public final class KeyCommand {
     @Parameters(
         paramLabel = "TARGET",
         description =
-            "Backup targets or cold stores (default: backup.target, backup.archive and cold.target).")
+            "Backup targets or cold stores (default: backup.target, backup.archive and cold.target of every instance).")
     List<String> named = new ArrayList<>();
 
-    List<String> locations(Settings settings) {
+    List<String> locations(Path data) {
       Stream<String> targets =
           named.isEmpty()
-              ? Stream.concat(
-                  BackupTargets.configuredLocations(settings).stream(),
-                  BackupTargets.access(settings).coldTarget().stream())
+              ? InstanceDirectory.databases(data).stream()
+                  .map(Settings::read)
+                  .flatMap(settings ->
+                      Stream.concat(
+                          BackupTargets.configuredLocations(settings).stream(),
+                          BackupTargets.access(settings).coldTarget().stream()))
               : named.stream();
       return targets.map(ObjectStore::locationOf).distinct().toList();
     }
@@ -51,7 +56,7 @@ public final class KeyCommand {
   void status(@Mixin DataOption data, @Mixin Stores stores) {
     Settings settings = Settings.read(data.path());
     printKeys(settings);
-    forEach(stores.locations(settings), settings, _ -> {});
+    forEach(stores.locations(data.path()), settings, _ -> {});
   }
 
   @Command(
@@ -61,7 +66,7 @@ public final class KeyCommand {
           "Switch stores to the first key, without rewriting data. Every host and standby must already have that key.")
   void rotate(@Mixin DataOption data, @Mixin Stores stores) {
     Settings settings = Settings.read(data.path());
-    List<String> locations = stores.locations(settings);
+    List<String> locations = stores.locations(data.path());
     if (locations.isEmpty()) {
       throw new StartException("no store is configured; name the targets as arguments");
     }

@@ -1,21 +1,13 @@
 package io.polarj.server.backup.command;
 
 import io.polarj.backup.archive.ClusterRecord;
-import io.polarj.backup.archive.Reach;
 import io.polarj.backup.restore.RestorePlan;
-import io.polarj.backup.restore.RestorePoint;
 import io.polarj.engine.replay.LogSummary;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
-import java.io.IOException;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,33 +18,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = "Prepare a new cluster in --data from a backup and its archived redo.")
 public final class RestoreCommand implements Runnable {
-  @Mixin private TargetOptions target;
-
-  @Option(
-      names = "--until",
-      paramLabel = "TIME|LSN",
-      description =
-          "The last point to include: an LSN, a time (local unless it has an offset), or latest (default).")
-  private String until;
-
-  @Option(
-      names = "--backup",
-      paramLabel = "ID",
-      description =
-          "The backup to start from. On its own, restores that backup without the archive.")
-  private String backup;
-
-  @Option(
-      names = "--timeline",
-      paramLabel = "ID",
-      description = "The history to follow, if a restored cluster has written to the same target.")
-  private String timeline;
-
-  @Option(
-      names = "--allow-missing-cold",
-      description =
-          "Finish although cold objects are damaged or missing. Reading their rows then fails.")
-  private boolean allowMissingCold;
+  @Mixin private TargetOptions.OfNewCluster target;
+  @Mixin private RestoreOptions options;
 
   @Option(
       names = "--direct",
@@ -74,36 +41,22 @@ public final class RestoreCommand implements Runnable {
   }
 
   private void restore(RestoredDatabase database) {
-    RestorePoint point = until == null ? new RestorePoint.Latest() : parse(until);
+    var _ = options.point(); // A mistyped time is reported before any problem of the target.
     target.run(repository -> {
       database.requireUnused();
-      Reach reach = Reach.read(repository, new ClusterRecord(target.data()), System.out::println);
-      boolean backupAlone = backup != null && until == null && timeline == null;
-      RestorePlan plan =
-          backupAlone
-              ? RestorePlan.of(reach.inventory(), backup)
-              : RestorePlan.of(
-                  reach.inventory(),
-                  point,
-                  Optional.ofNullable(backup),
-                  Optional.ofNullable(timeline));
-      List<String> ending =
-          backupAlone || !(point instanceof RestorePoint.Latest)
-              ? List.of()
-              : describeEnd(reach, plan);
+      RestoreOptions.Choice choice = options.choose(repository, new ClusterRecord(target.data()));
+      RestorePlan plan = choice.plan();
       System.out.println("restoring backup " + plan.backup().id());
       boolean deferred = direct != null ? direct : !database.hasSpaceForFiles(plan);
-      LogSummary end = database.create(plan, deferred, allowMissingCold, System.out::println);
+      LogSummary end =
+          database.create(plan, deferred, options.allowMissingCold(), System.out::println);
       System.out.println(
           (deferred ? "prepared a direct restore to LSN " : "restored to LSN ")
               + end.endLsn()
               + (end.commitMillis() == 0
                   ? ""
                   : "; the last commit is from " + Instant.ofEpochMilli(end.commitMillis())));
-      ending.forEach(System.out::println);
-      plan.notes().forEach(System.out::println);
-      Stream.concat(reach.inventory().damageAndLosses().stream(), reach.shortfalls().stream())
-          .forEach(finding -> System.out.println("warning: " + finding));
+      choice.remarks().forEach(System.out::println);
       if (deferred) {
         System.out.printf(
             "The first start reads and verifies the pages in %s. Keep this backup until then.%n",
@@ -113,29 +66,5 @@ public final class RestoreCommand implements Runnable {
           "A backup omits the passwords, TLS and archive settings of polarj.conf. Review %s,%nthen run `polarj up --data %s`.%n",
           target.data().resolve(Settings.FILE), target.data());
     });
-  }
-
-  /** For a restore of the latest state. Refuses a target that is known to lack that state. */
-  private List<String> describeEnd(Reach reach, RestorePlan plan) throws IOException {
-    if (!reach.shortfalls().isEmpty()) {
-      throw new IOException(
-          "%s. Complete the target, or accept the loss with --until %d"
-              .formatted(String.join("; ", reach.shortfalls()), plan.stopLsn()));
-    }
-    List<String> lines = new ArrayList<>(reach.describe(plan.head()));
-    if (timeline == null && reach.inventory().leaves().size() > 1) {
-      lines.add(
-          "warning: the target has several histories, and timeline %s was active last; see `polarj backup list`, and choose another with --timeline"
-              .formatted(plan.head().name()));
-    }
-    return lines;
-  }
-
-  private static RestorePoint parse(String until) {
-    try {
-      return RestorePoint.parse(until, ZoneId.systemDefault());
-    } catch (IllegalArgumentException e) {
-      throw new StartException(e.getMessage(), e);
-    }
   }
 }

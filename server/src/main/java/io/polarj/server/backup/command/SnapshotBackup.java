@@ -51,8 +51,8 @@ public final class SnapshotBackup {
           admin.deleteSnapshots(other.name()::equals);
         } else if (other.name().startsWith(LABEL) && !owner.isLocal(other.name())) {
           output.accept(
-              "warning: snapshot %1$d is labelled '%2$s'. If that backup has ended, run `polarj ctl snapshot delete db %1$d`"
-                  .formatted(other.number(), other.name()));
+              "warning: snapshot %1$d is labelled '%2$s'. If that backup has ended, run `polarj ctl snapshot delete %3$s %1$d`"
+                  .formatted(other.number(), other.name(), cluster.volume()));
         }
       }
       Runtime.getRuntime().addShutdownHook(onInterrupt);
@@ -101,7 +101,7 @@ public final class SnapshotBackup {
   private static RemoteVolume mount(
       ClusterIdentity cluster, Settings settings, SnapshotView snapshot) throws IOException {
     return RemoteVolume.snapshot(
-        ClusterIdentity.VOLUME,
+        cluster.volume(),
         new ClusterAddress(cluster.clusterId(), cluster.polarCtrl()),
         Networks.separate(cluster, settings)::forNode,
         snapshot.number());

@@ -6,6 +6,7 @@ import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;
 import io.polarj.server.command.DataOption;
+import io.polarj.server.command.DatabaseOption;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -15,8 +16,26 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The backup target, and the data directory whose settings give access to it. */
-final class TargetOptions {
-  @Mixin private DataOption data;
+abstract class TargetOptions {
+  /** The target of an instance's backups. */
+  static final class OfDatabase extends TargetOptions {
+    @Mixin private DatabaseOption data;
+
+    @Override
+    Path data() {
+      return data.path();
+    }
+  }
+
+  /** The target from which a new cluster is restored. */
+  static final class OfNewCluster extends TargetOptions {
+    @Mixin private DataOption data;
+
+    @Override
+    Path data() {
+      return data.path();
+    }
+  }
 
   @Option(
       names = {"--to", "--from"},
@@ -29,9 +48,7 @@ final class TargetOptions {
     void run(Repository repository) throws IOException;
   }
 
-  Path data() {
-    return data.path();
-  }
+  abstract Path data();
 
   StoreAccess access() {
     return BackupTargets.access(Settings.read(data()));

@@ -1,0 +1,98 @@
+package io.polarj.server.console;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.polarj.polarctrl.instance.InstanceRecord;
+import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.polarctrl.server.PolarCtrlServer;
+import io.polarj.polarctrl.state.Operator;
+import io.polarj.polarctrl.view.InstanceView;
+import io.polarj.server.admin.CtlClient;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Settings;
+import io.polarj.server.config.StartException;
+import io.polarj.server.role.Await;
+import io.polarj.server.role.Networks;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A {@link DatabaseProbe} for each further instance that should be running. Thread-safe. */
+@NullMarked
+final class InstanceProbes implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(InstanceProbes.class);
+  private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
+
+  /** An instance with its nodes. One that should not be running has none. */
+  record Reading(InstanceRecord record, List<DatabaseProbe.Node> nodes) {
+    /** Whether it should take writes and does not, or a host cannot apply its record. */
+    boolean failing() {
+      return !record.problems().isEmpty()
+          || (record.state() == InstanceState.RUNNING
+              && nodes.stream().noneMatch(node -> node.row().takesWrites()));
+    }
+
+    ObjectNode toJson() {
+      ObjectNode json = CtlClient.JSON.valueToTree(InstanceView.of(record));
+      ArrayNode rows = json.put("failing", failing()).putArray("nodes");
+      nodes.forEach(node -> node.row().addTo(rows));
+      return json;
+    }
+  }
+
+  private final ClusterIdentity pool;
+  private final Settings settings;
+  private final Map<String, DatabaseProbe> probes = new HashMap<>();
+
+  InstanceProbes(ClusterIdentity pool, Settings settings) {
+    this.pool = pool;
+    this.settings = settings;
+  }
+
+  /** Asks all instances at once, so that the timeouts of silent nodes do not add up. */
+  synchronized List<Reading> read(PolarCtrlServer ctrl) {
+    List<InstanceRecord> records =
+        Await.done("PolarCtrl", ctrl.ask(Operator::instances), CTRL_LIMIT);
+    Map<String, DatabaseProbe> unused = new HashMap<>(probes);
+    List<CompletableFuture<Reading>> readings = new ArrayList<>();
+    for (InstanceRecord record : records) {
+      if (record.state() == InstanceState.RUNNING) {
+        String key = record.scope() + ":" + record.spec().primaryPort();
+        ClusterIdentity cluster = pool.forInstance(record);
+        DatabaseProbe probe =
+            probes.computeIfAbsent(
+                key, _ -> new DatabaseProbe(cluster, Networks.separate(cluster, settings)));
+        unused.remove(key);
+        readings.add(
+            CompletableFuture.supplyAsync(() -> read(record, probe), Thread::startVirtualThread));
+      } else {
+        readings.add(CompletableFuture.completedFuture(new Reading(record, List.of())));
+      }
+    }
+    probes.keySet().removeAll(unused.keySet());
+    unused.values().forEach(DatabaseProbe::close);
+    return readings.stream().map(CompletableFuture::join).toList();
+  }
+
+  private static Reading read(InstanceRecord record, DatabaseProbe probe) {
+    try {
+      return new Reading(record, probe.nodes());
+    } catch (IOException | StartException e) {
+      LOG.warn("cannot read the nodes of instance {}: {}", record.name(), e.getMessage());
+      return new Reading(record, List.of());
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    probes.values().forEach(DatabaseProbe::close);
+    probes.clear();
+  }
+}

@@ -1,0 +1,47 @@
+package io.polarj.server.instance;
+
+import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.polarctrl.protocol.InstancesReply;
+import io.polarj.server.config.Host;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Chooses the hosts of an instance: in different zones first, and then those with the fewest nodes.
+ */
+@NullMarked
+final class HostChoice {
+  private HostChoice() {}
+
+  /** Keeps the present hosts, preferring live ones. Returns too few if too few are live. */
+  static List<String> choose(
+      int count, List<String> present, List<Host> candidates, InstancesReply pool) {
+    List<String> chosen =
+        new ArrayList<>(
+            present.stream()
+                .sorted(Comparator.comparing(host -> !pool.liveHosts().contains(host)))
+                .limit(count)
+                .toList());
+    Comparator<Host> preference =
+        Comparator.<Host>comparingLong(host ->
+                candidates.stream()
+                    .filter(
+                        other -> chosen.contains(other.name()) && other.zone().equals(host.zone()))
+                    .count())
+            .thenComparingLong(host ->
+                pool.records().stream()
+                    .filter(it ->
+                        it.state() != InstanceState.DELETED
+                            && it.spec().hosts().contains(host.name()))
+                    .count());
+    for (int missing = count - chosen.size(); missing > 0; missing--) {
+      candidates.stream()
+          .filter(host -> pool.liveHosts().contains(host.name()) && !chosen.contains(host.name()))
+          .min(preference)
+          .ifPresent(host -> chosen.add(host.name()));
+    }
+    return chosen;
+  }
+}

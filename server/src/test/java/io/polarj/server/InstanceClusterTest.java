@@ -1,0 +1,277 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.platform.disk.Directories;
+import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.polarctrl.instance.InstanceSpec;
+import io.polarj.server.admin.CtlClient;
+import io.polarj.server.admin.VolumeAdmin;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.RoleHosting;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.InstanceDirectory;
+import io.polarj.server.config.Settings;
+import io.polarj.server.standby.SiteClient;
+import io.polarj.server.standby.StandbyVerb;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Instances of a one-host cluster, through SQL and the command line. Each has a marker row. */
+@Tag("heavy")
+@NullMarked
+final class InstanceClusterTest {
+  private static final String MARKER = "SELECT name FROM app.marker";
+
+  private final Path root;
+  private final Path data;
+  private final int port;
+
+  InstanceClusterTest(@TempDir Path root) throws IOException {
+    this.root = root;
+    data = Files.createDirectory(root.resolve("data"));
+    port = TestPorts.freeBase();
+    PrivateFiles.write(
+        data.resolve(Settings.FILE),
+        Tool.SMALL
+            + "replica.buffer.pool.size = 8M\nloop.idle = block\ntls.generate = never\nproxy = off\ndisk.slow = 0\ncold.target = "
+            + root.resolve("cold"));
+  }
+
+  private Cluster start(RoleHosting instances) {
+    return new ClusterStart(data, 0, port, false).run(_ -> {}, Optional.empty(), instances);
+  }
+
+  private Tool tool(String line) {
+    return Tool.run(line.split(" ", -1), "--data", data.toString());
+  }
+
+  private String run(String line) {
+    return tool(line).done().out();
+  }
+
+  private void refused(String line, String reason) {
+    Tool result = tool(line);
+    assertThat(result.err()).as(line).contains(reason);
+    assertThat(result.code()).isNotZero();
+  }
+
+  private InstanceSpec spec(String name) {
+    return new InstanceDirectory(data, name).read().orElseThrow().spec();
+  }
+
+  private static SqlSession connect(int port, String user) throws SQLException {
+    return SqlSession.open("jdbc:mariadb://127.0.0.1:%d/?user=%s".formatted(port, user));
+  }
+
+  private String sql(String instance, String statements) {
+    return Tool.run(
+            "sql", "--data", data.toString(), "--instance", instance, "-N", "-e", statements)
+        .done()
+        .out()
+        .strip();
+  }
+
+  private void mark(String instance) {
+    sql(
+        instance,
+        "CREATE DATABASE IF NOT EXISTS app; CREATE TABLE IF NOT EXISTS app.marker (id INT PRIMARY KEY, name TEXT); REPLACE INTO app.marker VALUES (1, '"
+            + instance
+            + "')");
+  }
+
+  private void assertEveryPortLeadsTo(String name) throws SQLException {
+    for (int each :
+        List.of(spec(name).primaryPort(), spec(name).readPort(), spec(name).proxyPort())) {
+      try (SqlSession sql = connect(each, "root")) {
+        assertThat(sql.run("SET polarj_read_consistency = strict", MARKER)).isEqualTo(name);
+      }
+    }
+  }
+
+  @Test
+  void instancesAreIndependentAndHardToDelete() throws Exception {
+    try (Cluster _ = start(RoleHosting.THREADS);
+        SqlSession bystander = connect(port, "root");
+        CtlClient admin = CtlClient.local(data)) {
+      mark("db");
+      run("instance create shop --replicas 1 --protect --set proxy=on --set max.connections=77");
+      mark("shop");
+      run("instance create copy --from shop");
+      assertThat(sql("copy", MARKER + "; SELECT @@max_connections")).isEqualTo("shop\n77");
+      mark("copy");
+      sql("shop", "CREATE USER owner");
+      connect(spec("shop").primaryPort(), "owner").close();
+      assertThatThrownBy(() -> connect(spec("copy").primaryPort(), "owner"))
+          .hasMessageContaining("Access denied");
+      assertThat(Stream.of("db", "shop", "copy").map(name -> sql(name, "SELECT @@server_uuid")))
+          .doesNotHaveDuplicates();
+
+      run("switchover --instance shop");
+      assertEveryPortLeadsTo("shop");
+      assertEveryPortLeadsTo("copy");
+      assertThat(run("status")).doesNotContain("proxy");
+      assertThat(admin.text("/metrics"))
+          .contains(
+              "polarj_db_role{database=\"shop\",node=\"replica-1\",role=\"primary\"} 1",
+              "polarj_db_role{node=\"primary\",role=\"primary\"} 1");
+      assertThat(admin.get("/v1/instances").findValuesAsText("parent")).containsExactly("shop", "");
+
+      mistakesAreRefused();
+      aDeletedInstanceReturnsUntilItIsPurged();
+      assertThat(bystander.run(MARKER)).isEqualTo("db");
+    }
+  }
+
+  private void mistakesAreRefused() throws IOException {
+    Path foreign = Files.createDirectory(data.resolve("instances/notes"));
+    refused("instance create notes", "move it away");
+    Files.delete(foreign);
+    refused("instance create shop", "already exists");
+    refused("instance create x --from nothing", "no instance nothing");
+    refused("instance create x --set chunkservers=5", "whole pool");
+    refused("instance create x --set max.connections=many", "must be");
+    refused("instance create x --set volume.size=1T", "refused by the storage");
+    refused("sql --instance x -e DO(1)", "no complete instance");
+    refused("instance set copy --set cold.target=/elsewhere", "of its parent");
+    refused("instance delete db", "default instance");
+    refused("instance delete shop", "protected");
+    run("instance set shop --no-protect");
+    refused("instance delete shop --purge", "clones that need it");
+    assertThat(Tool.run("reader", "add", "--data", data.resolve("instances/shop").toString()).err())
+        .contains("belongs to one instance");
+    try (SiteClient standby = SiteClient.local(data.resolve("instances/shop"))) {
+      assertThatThrownBy(() -> standby.send(StandbyVerb.SHIP, ""))
+          .hasMessageContaining("only the default instance");
+    }
+  }
+
+  private void aDeletedInstanceReturnsUntilItIsPurged() {
+    run("instance delete copy");
+    assertThat(run("instance list")).contains("purged in 24 h");
+    refused("sql --instance copy -e DO(1)", "does not serve");
+    for (String line :
+        List.of(
+            "ctl volume delete copy --yes --force",
+            "pfs mkfs --volume copy --size 64M",
+            "pfs mkdir --volume copy /x")) {
+      refused(line, "belongs to the instance");
+    }
+    refused("branch create b --port " + spec("copy").primaryPort(), "taken by instance copy");
+    run("instance start copy");
+    assertThat(sql("copy", MARKER)).isEqualTo("copy");
+    run("instance delete copy --purge");
+    assertThat(run("instance list") + run("ctl volumes") + run("ctl snapshot list shop"))
+        .doesNotContain("copy");
+    assertThat(data.resolve("instances").toFile().list()).containsExactly("shop");
+  }
+
+  @Test
+  @Tag("nightly")
+  void aKilledPrimaryIsReplacedWithoutDisturbingTheNeighbours() throws Exception {
+    try (Cluster _ = start(RoleHosting.PROCESSES)) {
+      run("instance create shop --replicas 1 --set proxy=on");
+      run("instance create other");
+      mark("shop");
+      mark("other");
+      try (SqlSession neighbour = connect(spec("other").primaryPort(), "root")) {
+        ProcessHandle.of(primaryOfShop().path("pid").asLong()).orElseThrow().destroyForcibly();
+        LongWait.until(
+            "the failover", () -> primaryOfShop().path("name").asText().equals("replica-1"));
+        assertEveryPortLeadsTo("shop");
+        run("instance set shop --replicas 0");
+        assertEveryPortLeadsTo("shop");
+        assertThat(neighbour.run(MARKER)).isEqualTo("other");
+      }
+    }
+  }
+
+  private JsonNode primaryOfShop() throws IOException {
+    return CtlClient.JSON
+        .readTree(tool("status --json --instance shop").out())
+        .path("nodes")
+        .path(0);
+  }
+
+  @Test
+  @Tag("nightly")
+  void eachInstanceHasItsOwnBackupsAndColdStore() throws Exception {
+    Path target = root.resolve("backups");
+    try (Cluster _ = start(RoleHosting.THREADS)) {
+      run(
+          "instance create shop --set backup.archive=%s --set cold.target=%s"
+              .formatted(target, root.resolve("cold-shop")));
+      for (String name : List.of("db", "shop")) {
+        mark(name);
+        sql(
+            name,
+            "ALTER TABLE app.marker ENGINE=XENGINE COLD_STORAGE=1; UPDATE app.marker SET id = 2; OPTIMIZE TABLE app.marker");
+        LongWait.until(
+            "a prune of " + name,
+            () -> !run("cold prune --instance " + name).contains("deleted 0"));
+      }
+      run("backup create --instance shop");
+      refused("backup create --to " + target, "target of instance shop");
+      refused(
+          "instance create copy --from shop --set backup.target=" + target,
+          "target of instance shop");
+      sql("shop", "UPDATE app.marker SET name = 'archived'");
+      long lsn;
+      try (SiteClient writer = SiteClient.local(data.resolve("instances/shop"))) {
+        lsn = writer.state().lsn();
+      }
+      sql("shop", "DROP DATABASE app");
+      run("cold prune --instance shop");
+      run("instance stop shop");
+      run("backup verify --instance shop");
+      run("instance create earlier --restore %s --until %d".formatted(target, lsn));
+      assertThat(sql("earlier", MARKER)).isEqualTo("archived");
+      assertThat(run("check --instance earlier")).contains("all is well");
+      assertThat(sql("db", MARKER)).isEqualTo("db");
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void anOlderBranchIsImportedAndALostStoreLosesNoInstance() throws Exception {
+    try (Cluster _ = start(RoleHosting.THREADS);
+        VolumeAdmin volumes = new VolumeAdmin(data)) {
+      mark("db");
+      volumes.cloneSnapshot(volumes.takeSnapshot("branch-old").number(), "branch-old");
+      run("instance create shop --set max.connections=77");
+      mark("shop");
+      run("instance delete shop");
+    }
+    Files.writeString(
+        Files.createDirectories(data.resolve("branches/old")).resolve("port"), (port + 50) + "\n");
+    try (Cluster _ = start(RoleHosting.THREADS);
+        SqlSession branch = connect(port + 50, "root")) {
+      assertThat(branch.run(MARKER)).isEqualTo("db");
+      mark("branch-old");
+      run("instance create child --from branch-old");
+    }
+    Directories.delete(data.resolve("polarctrl"));
+    run("ctl recover --yes");
+    try (Cluster _ = start(RoleHosting.THREADS)) {
+      assertThat(sql("child", MARKER)).isEqualTo("branch-old");
+      assertThat(run("instance list")).containsPattern("shop +stopped");
+      run("instance start shop");
+      assertThat(sql("shop", MARKER + "; SELECT @@max_connections")).isEqualTo("shop\n77");
+      run("instance delete child --purge");
+      run("branch delete old");
+      assertThat(run("ctl snapshot list db")).doesNotContain("branch-old");
+    }
+  }
+}
