@@ -70,7 +70,7 @@ public abstract sealed class FlashbackWindow implements Flashback
     owner.requireActive();
     TableDef def = table.def();
     long wallMicros = Micros.of(time);
-    PastSnapshot snapshot = owner.heldPast();
+    PastSnapshot snapshot = owner.snapshots().heldPast();
     if (snapshot == null || snapshot.micros() != wallMicros) {
       snapshot = hold(def, wallMicros, owner);
     }
@@ -85,14 +85,16 @@ public abstract sealed class FlashbackWindow implements Flashback
     Resolved resolved = resolve(table, micros);
     PastSnapshot snapshot = new PastSnapshot(wallMicros, resolved.view);
     awaitVisible(resolved.view.lsn(), owner);
-    owner.holdPast(
-        snapshot,
-        () -> {
-          if (stateWith(table, micros).generation() != resolved.generation) {
-            throw refusal(table, "the flashback window has just been restarted");
-          }
-          storedAt(table, snapshot);
-        });
+    owner
+        .snapshots()
+        .holdPast(
+            snapshot,
+            () -> {
+              if (stateWith(table, micros).generation() != resolved.generation) {
+                throw refusal(table, "the flashback window has just been restarted");
+              }
+              storedAt(table, snapshot);
+            });
     return snapshot;
   }
 

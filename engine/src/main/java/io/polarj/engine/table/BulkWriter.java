@@ -136,7 +136,8 @@ final class BulkWriter implements DeferredWrites {
     edit.reserveForRollback(transaction);
     transaction.deferral().defer(this);
     BatchedWrite write =
-        new BatchedWrite(transaction, table.clustered(), edit, transaction.writeUndo(edit.undo()));
+        new BatchedWrite(
+            transaction, table.clustered(), edit, transaction.undo().write(edit.undo()));
     whileWriting(() -> {
       if (writeClustered(List.of(write)) == 1) {
         writeEntries(edit);
@@ -251,7 +252,7 @@ final class BulkWriter implements DeferredWrites {
   }
 
   private void writeRows() {
-    long[] pointers = transaction.writeUndo(pending.stream().map(RowEdit::undo).toList());
+    long[] pointers = transaction.undo().write(pending.stream().map(RowEdit::undo).toList());
     List<BatchedWrite> writes = new ArrayList<>(pending.size());
     for (int i = 0; i < pointers.length; i++) {
       writes.add(new BatchedWrite(transaction, table.clustered(), pending.get(i), pointers[i]));

@@ -40,9 +40,9 @@ record RowEdit(
   /** Undoing an insert or a delete changes only the row's header, so it needs no claim. */
   void reserveForRollback(EngineTransaction transaction) {
     if (base != null && values != null) {
-      transaction.reserveForRollback(base.version().length, version.length);
+      transaction.undo().reserveForRollback(base.version().length, version.length);
     } else {
-      transaction.changesRow(version.length);
+      transaction.undo().changesRow(version.length);
     }
   }
 

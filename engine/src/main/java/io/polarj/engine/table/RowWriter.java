@@ -94,7 +94,7 @@ final class RowWriter {
 
   private void insertClustered(EngineTransaction transaction, RowEdit edit, LockMode onDuplicate) {
     edit.reserveForRollback(transaction);
-    long pointer = transaction.writeUndo(edit.undo());
+    long pointer = transaction.undo().write(edit.undo());
     byte[] marked = null;
     while (true) {
       byte[] expected = marked;
@@ -114,8 +114,8 @@ final class RowWriter {
         throw table.clustered().codec().duplicate(edit.values());
       }
       // The key has a delete-marked row, so the insert becomes a new version of it.
-      transaction.reserveForRollback(marked.length, edit.version().length);
-      pointer = transaction.writeUndo(edits.reinsertUndo(edit, marked));
+      transaction.undo().reserveForRollback(marked.length, edit.version().length);
+      pointer = transaction.undo().write(edits.reinsertUndo(edit, marked));
     }
   }
 
@@ -130,7 +130,7 @@ final class RowWriter {
               transaction,
               table.clustered(),
               edit.key(),
-              edit.stamped(transaction.writeUndo(edit.undo())),
+              edit.stamped(transaction.undo().write(edit.undo())),
               edit::expects,
               LockMode.EXCLUSIVE);
       if (write.run()) {

@@ -33,23 +33,16 @@ public final class EngineTransaction implements Transaction {
   private final AtomicBoolean open = new AtomicBoolean(true);
   private final RowLockHolder lockHolder;
   private final Deferral deferral;
+  private final TransactionSnapshots snapshots;
   private final boolean readsUncommitted;
   private TransactionLocks locks;
   private int modifiedRows;
-  private int slot = -1;
-  private long snapshot;
-  private boolean snapshotProvisional;
-  private EngineTransaction snapshotSource;
-  private int pastSlot = -1;
-  private PastSnapshot heldPast;
 
   /** Replaces the snapshot in a {@linkplain #readerOf reader of the past}; otherwise null. */
   private ReadView pastView;
 
   private long id;
-  private UndoLease lease;
-  private EventBuffer events;
-  private final RollbackClaim claim = new RollbackClaim();
+  private TransactionUndo undo;
   private boolean victim;
 
   /** Why the rollback was left to the background thread or the next start, or null. */
@@ -66,6 +59,7 @@ public final class EngineTransaction implements Transaction {
   EngineTransaction(Transactions shared, IsolationLevel isolation, boolean readOnly) {
     this.shared = shared;
     this.isolation = isolation;
+    this.snapshots = new TransactionSnapshots(shared.snapshots(), owner);
     this.deferral = new Deferral(shared.entryGates());
     this.readOnly = readOnly || !shared.writable();
     this.readsUncommitted = isolation == IsolationLevel.READ_UNCOMMITTED && shared.writable();
@@ -100,11 +94,7 @@ public final class EngineTransaction implements Transaction {
     requireActive();
     owner.clearInterrupt();
     statements++;
-    if ((snapshotProvisional || isolation.snapshotPerStatement()) && slot >= 0) {
-      // This releases the row versions that cursors of earlier statements would need.
-      snapshot = 0;
-      shared.snapshots().close(slot);
-    }
+    snapshots.beginStatement(isolation);
   }
 
   /** The number of statements begun. Under READ COMMITTED, a cursor is valid only in its own. */
@@ -115,83 +105,45 @@ public final class EngineTransaction implements Transaction {
   @Override
   public void openSnapshot() {
     requireActive();
-    snapshotProvisional = false;
-    if (snapshot == 0 && snapshotSource != null) {
-      snapshot = snapshotSource.snapshot();
-    } else if (snapshot == 0) {
-      if (slot < 0) {
-        slot = shared.snapshots().acquireSlot(owner);
-      }
-      snapshot = shared.snapshots().open(slot);
-    }
+    snapshots.open();
   }
 
   @Override
   public boolean hasSnapshot() {
-    return snapshot != 0 || (snapshotSource != null && snapshotSource.hasSnapshot());
+    return snapshots.exists();
   }
 
   /**
    * Reads from the snapshot of another transaction of the same session, which outlives this one.
    */
   public void shareSnapshotOf(EngineTransaction source) {
-    snapshotSource = source;
+    snapshots.borrow(source, 0);
   }
 
   /** Opens a snapshot that the next {@link #beginStatement} discards unless a read has used it. */
   public void openProvisionalSnapshot() {
-    if (snapshot == 0) {
+    if (snapshots.lsn() == 0) {
       openSnapshot();
-      snapshotProvisional = true;
+      snapshots.markProvisional();
     }
   }
 
   /** The LSN that this statement's consistent reads see. Opens a snapshot if there is none. */
   public long snapshot() {
-    if (snapshot == 0 || snapshotProvisional) {
+    if (!snapshots.inUse()) {
       openSnapshot();
     }
-    return snapshot;
+    return snapshots.lsn();
   }
 
-  /** The oldest past snapshot that this transaction holds, or null. */
-  public PastSnapshot heldPast() {
-    return heldPast;
-  }
-
-  /**
-   * Holds back purge for a past snapshot until this transaction ends. {@code check} runs once the
-   * hold is in place, and cancels it by throwing.
-   */
-  public void holdPast(PastSnapshot past, Runnable check) {
-    PastSnapshot before = heldPast;
-    if (before == null || past.view().lsn() < before.view().lsn()) {
-      setHeldPast(past);
-    }
-    try {
-      check.run();
-    } catch (RuntimeException e) {
-      setHeldPast(before);
-      throw e;
-    }
-  }
-
-  private void setHeldPast(PastSnapshot past) {
-    heldPast = past;
-    if (past != null) {
-      pastSlot = pastSlot < 0 ? shared.snapshots().acquireSlot(owner) : pastSlot;
-      shared.snapshots().hold(pastSlot, past.view().lsn());
-    } else if (pastSlot >= 0) {
-      shared.snapshots().releaseSlot(pastSlot);
-      pastSlot = -1;
-    }
+  public TransactionSnapshots snapshots() {
+    return snapshots;
   }
 
   /** A transaction for consistent reads of a held snapshot. It is valid until this one ends. */
   public EngineTransaction readerOf(PastSnapshot past) {
     EngineTransaction reader = new EngineTransaction(shared, IsolationLevel.REPEATABLE_READ, true);
-    reader.snapshotSource = this;
-    reader.snapshot = past.view().lsn();
+    reader.snapshots.borrow(this, past.view().lsn());
     reader.pastView = past.view();
     return reader;
   }
@@ -219,10 +171,10 @@ public final class EngineTransaction implements Transaction {
   }
 
   private TransactionImage.Point currentPoint() {
-    return new TransactionImage.Point(
-        lease == null || lease.records() == 0 ? 0 : lease.segment().end(),
-        owner.metadata().count(),
-        events == null ? EventBuffer.Mark.START : events.mark());
+    int metadataLocks = owner.metadata().count();
+    return undo == null
+        ? new TransactionImage.Point(0, metadataLocks, EventBuffer.Mark.START)
+        : undo.point(metadataLocks);
   }
 
   private TransactionImage.Point pointOf(Savepoint savepoint) {
@@ -239,27 +191,15 @@ public final class EngineTransaction implements Transaction {
     if (deferral.pending()) {
       deferral.discard();
     }
-    if (lease == null) {
+    if (undo == null) {
       // mysqldump relies on this to let DDL run on the tables that it has finished.
       if (!readNewest) {
         shared.metadataLocks().releaseSince(owner, point.metadataLocks());
       }
       return;
     }
-    long limit = point.position() == 0 ? lease.start() : point.position();
     try {
-      if (events != null) {
-        events.rollBackTo(point.events(), limit);
-      }
-      if (limit != lease.segment().end()) {
-        lease.markUndone();
-        // Aborting discards earlier statements too, so if there are any, only KILL ends the wait.
-        shared.undoTo(
-            lease,
-            limit,
-            undoneInserts(),
-            () -> limit == lease.start() || owner.takeInterrupt() || owner.killed());
-      }
+      undo.rollBackTo(point, undoneInserts(), owner);
     } catch (RuntimeException e) {
       throw abandon(e); // A statement that is half undone must never commit.
     }
@@ -290,15 +230,17 @@ public final class EngineTransaction implements Transaction {
       throw new IllegalStateException("a statement did not finish its row changes");
     }
     try {
-      writeEvents();
+      if (undo != null) {
+        undo.writeEvents();
+      }
     } catch (RuntimeException e) {
       rollBackAll();
       throw e;
     }
     long newest = shared.table().newestEnd();
     try {
-      if (lease != null) {
-        commitLsn = shared.end(id, lease, false, receipt);
+      if (undo != null) {
+        commitLsn = shared.end(id, undo.lease(), false, receipt);
       }
     } finally {
       close();
@@ -313,17 +255,10 @@ public final class EngineTransaction implements Transaction {
 
   @Override
   public void logRow(BinlogEvent tableMap, BinlogEvent rows, ByteBuffer images) {
-    if (events == null) {
+    if (undo == null || !undo.hasEvents()) {
       writeId();
-      events = new EventBuffer(shared.undoLog(), lease, id);
     }
-    events.addRow(tableMap, rows, images);
-  }
-
-  private void writeEvents() {
-    if (events != null) {
-      events.write();
-    }
+    undo.events().addRow(tableMap, rows, images);
   }
 
   @Override
@@ -343,12 +278,12 @@ public final class EngineTransaction implements Transaction {
 
   private void rollBackAll() {
     deferral.discard();
-    if (lease == null) {
+    if (undo == null) {
       close();
       return;
     }
     try {
-      shared.rollBack(id, lease, RowChanges.Inserts.REMOVE);
+      shared.rollBack(id, undo.lease(), RowChanges.Inserts.REMOVE);
     } catch (RuntimeException e) {
       RuntimeException error = abandon(e);
       if (e instanceof EngineException.NoSpace) {
@@ -376,7 +311,7 @@ public final class EngineTransaction implements Transaction {
             : cause;
 
     open.set(false);
-    closeSnapshot();
+    snapshots.close();
     owner.client(null);
     // First, so that DDL which obtains the metadata locks finds the rollback.
     shared
@@ -384,7 +319,7 @@ public final class EngineTransaction implements Transaction {
         .add(
             id,
             () -> {
-              shared.rollBack(id, lease, RowChanges.Inserts.MARK);
+              shared.rollBack(id, undo.lease(), RowChanges.Inserts.MARK);
               releaseRows();
               shared.signalEnd();
             });
@@ -394,7 +329,7 @@ public final class EngineTransaction implements Transaction {
 
   private void close() {
     open.set(false);
-    closeSnapshot();
+    snapshots.close();
     releaseRows();
     shared.metadataLocks().releaseAll(owner);
   }
@@ -402,16 +337,8 @@ public final class EngineTransaction implements Transaction {
   private void releaseRows() {
     shared.rowLocks().releaseAll(lockHolder);
     deferral.end();
-    if (lease != null) {
-      claim.release(shared.reserve());
-    }
-  }
-
-  private void closeSnapshot() {
-    setHeldPast(null);
-    if (slot >= 0) {
-      shared.snapshots().releaseSlot(slot);
-      slot = -1;
+    if (undo != null) {
+      undo.claim().release(shared.reserve());
     }
   }
 
@@ -419,43 +346,39 @@ public final class EngineTransaction implements Transaction {
   UndoSegment detach() {
     requireActive();
     assignId();
-    writeEvents();
-    closeSnapshot();
+    undo.writeEvents();
+    snapshots.close();
     owner.client(null);
-    return lease.segment();
+    return undo.lease().segment();
   }
 
   /** Continues a prepared transaction that recovery found. */
   void resume(UndoSegments.Loser found) {
     id = found.trxId();
-    lease = new UndoLease(found);
-    lease.markUndone(); // It may have rolled back to a savepoint.
+    undo = new TransactionUndo(shared, id, new UndoLease(found));
+    undo.lease().markUndone(); // It may have rolled back to a savepoint.
     shared.rowLocks().register(lockHolder, id);
   }
 
   /** Whether a {@link TransactionImage} and the row locks describe this transaction completely. */
   boolean hasImage() {
     return open.get()
-        && heldPast == null
-        && snapshotSource == null
+        && snapshots.heldPast() == null
+        && snapshots.source() == null
         && !owner.metadata().inherits()
         && !deferral.pending()
-        && (events == null || lease.records() > 0);
+        && (undo == null || undo.hasImage());
   }
 
   /** Recovery cannot find a transaction without undo, so that gets a new id when it writes. */
   TransactionImage image(List<Savepoint> savepoints) {
-    boolean keepsSnapshot =
-        snapshot != 0 && !snapshotProvisional && !isolation.snapshotPerStatement();
+    boolean keepsSnapshot = snapshots.inUse() && !isolation.snapshotPerStatement();
     return new TransactionImage(
         isolation,
         readOnly,
-        readNewest || lease != null,
-        keepsSnapshot ? shared.table().viewOf(snapshot) : null,
-        lease == null || lease.records() == 0
-            ? null
-            : new TransactionImage.Writes(
-                id, modifiedRows, shared.unpublished().following(), lease.state(), claim.needs()),
+        readNewest || undo != null,
+        keepsSnapshot ? shared.table().viewOf(snapshots.lsn()) : null,
+        undo == null ? null : undo.image(modifiedRows),
         owner.metadata().list(),
         List.copyOf(deferral.observedTables()),
         currentPoint(),
@@ -466,16 +389,13 @@ public final class EngineTransaction implements Transaction {
   void restore(TransactionImage image, UndoSegments.Loser found) {
     if (found != null) {
       resume(found);
-      lease = new UndoLease(found, image.writes().lease());
+      undo = new TransactionUndo(shared, id, new UndoLease(found, image.writes().lease()));
       modifiedRows = image.writes().modifiedRows();
       owner.weight(modifiedRows);
-      events = new EventBuffer(shared.undoLog(), lease, id);
-      events.continueAt(image.current().events());
+      undo.events().continueAt(image.current().events());
     }
     if (image.view() != null) {
-      snapshot = image.view().lsn();
-      slot = shared.snapshots().acquireSlot(owner);
-      shared.snapshots().hold(slot, snapshot);
+      snapshots.restore(image.view().lsn());
       shared.table().learnSnapshot(image.view(), shared.snapshots());
     }
     readNewest = image.readNewest();
@@ -488,7 +408,7 @@ public final class EngineTransaction implements Transaction {
   /** Readies a restored transaction for its session. Throws {@code NoSpace}. */
   List<Savepoint> reattach(TransactionImage image) {
     if (image.writes() != null) {
-      claim.renew(shared.reserve(), image.writes().rollback());
+      undo.claim().renew(shared.reserve(), image.writes().rollback());
     }
     locks(); // From now on, lockBytes counts the restored locks.
     return image.savepoints().stream().<Savepoint>map(point -> new Point(this, point)).toList();
@@ -550,7 +470,7 @@ public final class EngineTransaction implements Transaction {
   /** Throws unless the transaction may continue. Rolls it back if a replica revoked its locks. */
   public void requireActive() {
     if (pastView != null) {
-      snapshotSource.requireActive();
+      snapshots.source().requireActive();
     }
     requireOpen();
     String revocation = owner.metadata().revocation();
@@ -588,9 +508,7 @@ public final class EngineTransaction implements Transaction {
 
   /** Whether this transaction wrote the row version with that header after the savepoint. */
   public boolean wroteSince(Savepoint savepoint, long trxId, long rollPointer) {
-    return lease != null
-        && trxId == id
-        && lease.order(rollPointer) >= lease.order(((Point) savepoint).state.position());
+    return undo != null && trxId == id && undo.follows(rollPointer, ((Point) savepoint).state);
   }
 
   public TransactionLocks locks() {
@@ -659,49 +577,18 @@ public final class EngineTransaction implements Transaction {
 
   private long assignId() {
     shared.awaitSpace();
-    if (lease == null) {
+    if (undo == null) {
       UndoSegment segment = shared.leaseSegment();
       id = shared.table().begin();
       shared.rowLocks().register(lockHolder, id);
-      lease = new UndoLease(segment, segment.end(), 0);
+      undo = new TransactionUndo(shared, id, new UndoLease(segment, segment.end(), 0));
     }
     return id;
   }
 
-  /** Reserves the space to restore a row version that is about to be replaced by another. */
-  public void reserveForRollback(int oldLength, int newLength) {
-    claim.add(shared.reserve(), oldLength, newLength);
-    changesRow(Math.max(oldLength, newLength));
-  }
-
-  /** Records the length of a row version that a rollback would have to read. */
-  public void changesRow(int length) {
-    lease.changesRow(length);
-  }
-
-  /** Writes an undo record and returns the roll pointer for the new row version. */
-  public long writeUndo(UndoRecord record) {
-    shared.beforeChange(record);
-    long position = shared.undoLog().append(lease.segment(), record);
-    lease.added(position);
-    return position;
-  }
-
-  /** Writes undo records page by page, and returns their roll pointers. */
-  public long[] writeUndo(List<UndoRecord> records) {
-    records.forEach(shared::beforeChange);
-    long[] positions = new long[records.size()];
-    int[] count = {0};
-    shared
-        .undoLog()
-        .appendAll(
-            lease.segment(),
-            records,
-            position -> {
-              lease.added(position);
-              positions[count[0]++] = position;
-            });
-    return positions;
+  /** Null before {@link #writeId}. */
+  public TransactionUndo undo() {
+    return undo;
   }
 
   public Deferral deferral() {

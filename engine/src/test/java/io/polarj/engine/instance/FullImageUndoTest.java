@@ -67,19 +67,20 @@ class FullImageUndoTest {
     EngineTransaction own = (EngineTransaction) transaction;
     long id = own.writeId();
     long pointer =
-        own.writeUndo(
-            new UndoRecord(
-                UndoRecord.Kind.UPDATE,
-                id,
-                table.id(),
-                key,
-                numbers(old).getLong(0),
-                numbers(old).getLong(8),
-                0,
-                true,
-                List.of(new UndoRecord.IndexEntry(byN.def().id(), newEntry)),
-                List.of(),
-                Arrays.copyOfRange(old, HEADER, old.length)));
+        own.undo()
+            .write(
+                new UndoRecord(
+                    UndoRecord.Kind.UPDATE,
+                    id,
+                    table.id(),
+                    key,
+                    numbers(old).getLong(0),
+                    numbers(old).getLong(8),
+                    0,
+                    true,
+                    List.of(new UndoRecord.IndexEntry(byN.def().id(), newEntry)),
+                    List.of(),
+                    Arrays.copyOfRange(old, HEADER, old.length)));
     byte[] version = table.rows().encode(row(1, 20L, "u"), HEADER);
     table.clustered().tree().put(key, numbers(version).putLong(id).putLong(pointer).array());
     byN.tree().put(oldEntry, numbers(new byte[9]).putLong(id).put((byte) 1).array());
