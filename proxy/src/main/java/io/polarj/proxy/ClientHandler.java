@@ -15,6 +15,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
+import io.polarj.proxy.routing.Drain;
 import io.polarj.proxy.routing.ProxySession;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.sql.memory.ConnectionMemory;
@@ -152,10 +153,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   }
 
   /** The result completes when the client's connection has closed. Thread-safe. */
-  CompletableFuture<Void> drain() {
+  CompletableFuture<Void> drain(Drain plan) {
     post(() -> {
       draining = true;
-      session.drain();
+      session.drain(plan);
       throttle();
     });
     return clientClosed;
@@ -312,6 +313,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   @Override
   public void sendToClient(ByteBuf bytes) {
     var _ = client.writeAndFlush(bytes, client.voidPromise());
+  }
+
+  @Override
+  public void afterSending(Runnable action) {
+    var _ = client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> action.run());
   }
 
   @Override

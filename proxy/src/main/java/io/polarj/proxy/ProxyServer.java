@@ -16,6 +16,7 @@ import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
+import io.polarj.proxy.routing.Drain;
 import io.polarj.proxy.routing.Locality;
 import io.polarj.sql.memory.MemoryPool;
 import java.io.IOException;
@@ -187,11 +188,11 @@ public final class ProxyServer implements AutoCloseable {
    * Closes the port and waits until every session has ended between two transactions. Call after
    * {@link #listen}.
    */
-  public void drain(Duration limit) {
+  public void drain(Drain plan, Duration limit) {
     stopping = true;
     listener.close().awaitUninterruptibly();
     CompletableFuture<?>[] drained =
-        clients.stream().map(ClientHandler::drain).toArray(CompletableFuture<?>[]::new);
+        clients.stream().map(client -> client.drain(plan)).toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(drained)
         .completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS)
         .join();

@@ -130,7 +130,8 @@ final class FaultyLinkNode implements AutoCloseable {
   }
 
   SqlSession open(String driver) throws SQLException {
-    return SqlSession.open(ProxiedCluster.url(driver, port, "&allowMultiQueries=true"));
+    return SqlSession.open(
+        ProxiedCluster.url(driver, port, "&allowMultiQueries=true&useCursorFetch=true"));
   }
 
   PrimaryEngine engine() {

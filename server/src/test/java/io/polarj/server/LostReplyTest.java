@@ -6,12 +6,14 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.platform.FormatLevel;
 import io.polarj.server.FaultyLinkNode.Fault;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +71,9 @@ final class LostReplyTest {
             LostReplyTest::preparedInsert,
             LostReplyTest::implicitCommit,
             LostReplyTest::batch,
+            LostReplyTest::severalStatements,
+            LostReplyTest::severalStatementsInTransaction,
+            LostReplyTest::longData,
             LostReplyTest::pooledTransaction));
   }
 
@@ -82,6 +87,7 @@ final class LostReplyTest {
         fault,
         List.of(
             LostReplyTest::writingQuery,
+            LostReplyTest::largeRows,
             session -> longQuery(session, errors),
             session -> longQueryInTransaction(session, errors)));
     assertThat(errors).containsExactlyInAnyOrder(1213, 1105);
@@ -90,6 +96,87 @@ final class LostReplyTest {
   @Test
   void aQueryKeepsItsConnection() throws Exception {
     eachQueryHasAKnownOutcome("mariadb", Fault.BROKEN_LINK);
+  }
+
+  @Test
+  void batchesCursorsAndLongDataKeepTheirConnection() throws Exception {
+    loseEachFrame(
+        "mysql",
+        Fault.BROKEN_LINK,
+        List.of(
+            LostReplyTest::severalStatements,
+            LostReplyTest::severalStatementsInTransaction,
+            LostReplyTest::writingCursor,
+            LostReplyTest::longData));
+  }
+
+  /** Characters of several bytes and quoted semicolons precede the later statements. */
+  private static int severalStatements(SqlSession session) throws SQLException {
+    List<String> results = new ArrayList<>();
+    try (Statement statement = session.connection().createStatement()) {
+      boolean rows =
+          statement.execute(
+              "SELECT 'ä;€';; %1$s; SET @n = @n + 5 /* ; */; SELECT logged(); %1$s; SELECT @n"
+                  .formatted(INSERT));
+      for (; rows || statement.getUpdateCount() >= 0; rows = statement.getMoreResults()) {
+        results.add(
+            rows && statement.getResultSet().next()
+                ? statement.getResultSet().getString(1)
+                : "ok " + statement.getUpdateCount());
+      }
+    }
+    assertThat(results).containsExactly("ä;€", "ok 1", "ok 0", "6", "ok 1", "6");
+    return 3;
+  }
+
+  private static int severalStatementsInTransaction(SqlSession session) throws SQLException {
+    try (Statement statement = session.connection().createStatement()) {
+      statement.execute("BEGIN; %1$s; %1$s; COMMIT; DO 0".formatted(INSERT));
+      return 2;
+    } catch (SQLException e) {
+      requireLostTransaction(e);
+      return 0;
+    }
+  }
+
+  private static int writingCursor(SqlSession session) throws SQLException {
+    try (PreparedStatement query =
+        session.connection().prepareStatement("SELECT logged() UNION ALL SELECT 2")) {
+      query.setFetchSize(1);
+      List<Integer> values = new ArrayList<>();
+      for (ResultSet rows = query.executeQuery(); rows.next(); ) {
+        values.add(rows.getInt(1));
+      }
+      assertThat(values).containsExactly(1, 2);
+    } catch (SQLException e) {
+      assertThat(e.getMessage()).contains("failover");
+    }
+    return 1;
+  }
+
+  private static int longData(SqlSession session) throws SQLException {
+    try (PreparedStatement insert =
+        session
+            .connection()
+            .prepareStatement("INSERT INTO t (v) SELECT 1 WHERE LENGTH(?) = 20000")) {
+      insert.setBinaryStream(1, new ByteArrayInputStream(new byte[20_000]));
+      assertThat(insert.executeUpdate()).isOne();
+    }
+    return 1;
+  }
+
+  private static int largeRows(SqlSession session) throws SQLException {
+    try (Statement statement = session.connection().createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT REPEAT('x', n) FROM (SELECT 700000 n UNION ALL SELECT 700000) s")) {
+      for (int row = 0; row < 2; row++) {
+        assertThat(rows.next() && rows.getString(1).equals("x".repeat(700_000))).isTrue();
+      }
+    } catch (SQLException e) {
+      requireLostTransaction(e);
+    }
+    return 0;
   }
 
   private static int writingQuery(SqlSession session) {
@@ -234,7 +321,7 @@ final class LostReplyTest {
   void aCommandWithoutACompleteReceiptIsNotRepeated() throws Exception {
     try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
       requireAtMostOnce(node, "CALL twice()");
-      requireAtMostOnce(node, "INSERT INTO t (v) VALUES (2); " + INSERT);
+
       requireAtMostOnce(node, "CREATE TABLE copy%d LIKE t");
     }
   }

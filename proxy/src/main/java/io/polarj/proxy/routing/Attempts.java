@@ -28,11 +28,16 @@ final class Attempts {
 
   /** Returns the ticket for an attempt on the primary. */
   Ticket begin(Legs.Leg home, boolean transactionLost, boolean rowsSent) {
-    sentAfter = home.acceptsTickets ? home.backend.receiptPosition() : Position.NONE;
+    runsOn(home);
     // A node that has since become a standby keeps no receipts, but understands the ticket.
     return home.acceptsTickets || transactionLost || rowsSent || inDoubt()
         ? new Ticket(number, lostAfter, transactionLost, rowsSent)
         : Ticket.NONE;
+  }
+
+  /** Records an attempt that cannot have committed yet. */
+  void runsOn(Legs.Leg home) {
+    sentAfter = home.acceptsTickets ? home.backend.receiptPosition() : Position.NONE;
   }
 
   void sideEffectAnnounced() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.link.LinkFrame.Data;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class ClientOutput {
   private final SessionIo io;
   private final Greeter greeter;
+  private final HeldRows rows;
   private boolean greeted;
 
   /** The end of the running command's reply, until its report arrives. */
   private @Nullable Data replyEnd;
 
-  ClientOutput(SessionIo io) {
+  ClientOutput(SessionIo io, ConnectionMemory memory) {
+    rows = new HeldRows(io, memory);
     this.io = io;
     greeter = new Greeter(io);
   }
@@ -56,7 +59,10 @@ final class ClientOutput {
     }
   }
 
-  void discardReplyEnd() {
+  /** Leaves the client with the part of the reply that its request has recorded. */
+  void abandonReply() {
+    rows.discardIncompleteRow();
+    rows.flush();
     if (replyEnd != null) {
       replyEnd.bytes().release();
       replyEnd = null;
@@ -65,11 +71,23 @@ final class ClientOutput {
 
   private void forward(Data data, @Nullable Request request) {
     greeted = true;
-    if (request != null) {
+    boolean midRow = data.rowSequence() == Data.MID_ROW;
+    boolean held =
+        midRow
+            ? request != null
+                && (!request.answered || request.betweenRows())
+                && rows.offer(data.bytes(), false)
+            : data.rowSequence() != Data.NO_ROW
+                && !rows.isEmpty()
+                && rows.offer(data.bytes(), true);
+    if (request != null && !(held && midRow)) {
       request.answered = true;
-      request.rowSequence = data.rowSequence();
+      request.rowSequence = midRow ? Data.NO_ROW : data.rowSequence();
     }
-    io.sendToClient(data.bytes());
+    if (!held) {
+      rows.flush();
+      io.sendToClient(data.bytes());
+    }
   }
 
   /** Sends the error if the client is waiting for the start of a reply. */

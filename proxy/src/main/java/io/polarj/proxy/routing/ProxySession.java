@@ -43,9 +43,6 @@ public final class ProxySession {
 
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
 
-  /** While the proxy stops, a session that has just been active gets this long to be told so. */
-  static final long STOP_LINGER_NANOS = 250_000_000L;
-
   /** What the proxy knows of a client before its login. {@code sessionKey} is unique, and not 0. */
   public record Client(
       InetAddress address,
@@ -68,8 +65,13 @@ public final class ProxySession {
   private long connectionId;
   private long commands;
   private int failedBulkyOpens;
-  private boolean draining;
   private boolean closed;
+
+  /** Null unless the proxy is stopping. */
+  private Drain drain;
+
+  /** Whether the previous command arrived inside a transaction. */
+  private boolean followsTransaction;
 
   /** The most recent one; null before the login has ended. */
   private LinkFrame.Status status;
@@ -104,7 +106,7 @@ public final class ProxySession {
     store = new SessionStore(client.memory());
     legs = new Legs(io, store);
     router = new Router(backends, legs, store, clock);
-    output = new ClientOutput(io);
+    output = new ClientOutput(io, client.memory());
     offloaded = new OffloadedRead(io, legs, store);
     sinceNanos = clock.nanoTime();
   }
@@ -140,6 +142,8 @@ public final class ProxySession {
       case Signal.OUTCOME_UNKNOWN -> failUnknown("the primary");
       case LinkFrame.Suspended(long token) -> transaction.suspended(token);
       case Report report -> reported(leg, report);
+      case LinkFrame.Progress progress -> progressed(leg, progress);
+      case Signal.ECHO -> link.send(Signal.ECHO);
       case Signal.WANT_PACKET -> packetWanted = true;
       case Signal.START_TLS -> io.startTls();
       case LinkFrame.StartCompression start -> io.startCompression(start.compression());
@@ -173,24 +177,24 @@ public final class ProxySession {
   }
 
   /**
-   * Ends the session once it is outside a command and a transaction. A command that arrives then is
-   * refused, so the client knows that it has not run.
+   * Ends the session outside a command and a transaction. A refused command gets an error, so the
+   * client knows that it has not run.
    */
-  public void drain() {
-    draining = true;
+  public void drain(Drain plan) {
+    drain = plan;
     tick();
   }
 
   /** Withheld state may be a cursor that the client is fetching. */
   private boolean drained() {
-    return draining && !transaction.exists() && !primaryWithholds;
+    return drain != null && !store.hasStatementData() && !transaction.exists() && !primaryWithholds;
   }
 
   /** Whether the session only waits for its client, so that one tick per second suffices. */
   public boolean idle() {
     return status != null
         && request == null
-        && !draining
+        && drain == null
         && legs.home() != null
         && legs.home().ready;
   }
@@ -210,7 +214,7 @@ public final class ProxySession {
     offloaded.tick(now);
     if (!closed && running == null && !positionWanted) {
       checkTimeouts(now);
-    } else if (!closed && draining && request != null && request.dumpsBinlog()) {
+    } else if (!closed && drain != null && request != null && request.dumpsBinlog()) {
       close(true); // The consumer resumes from its position.
     }
   }
@@ -252,7 +256,7 @@ public final class ProxySession {
       SqlError idle = SqlError.CLIENT_INTERACTION_TIMEOUT;
       output.writeError(idle, idle.message(), 0);
       close(false);
-    } else if (drained() && now - sinceNanos > STOP_LINGER_NANOS) {
+    } else if (drained() && drain.closesAfterIdle(now - sinceNanos, now)) {
       close(true);
     }
   }
@@ -303,13 +307,14 @@ public final class ProxySession {
     sinceNanos = clock.nanoTime();
     if (request.quits()) {
       close(true);
-    } else if (drained()) {
+    } else if (drained() && drain.refuses(request, followsTransaction, sinceNanos)) {
       output.replyWithError(
           request,
           SqlError.SERVER_SHUTDOWN,
           "This proxy is stopping, and nothing was executed. Reconnect and retry.");
       close(true);
     }
+    followsTransaction = transaction.exists();
     return !closed;
   }
 
@@ -442,18 +447,50 @@ public final class ProxySession {
       transaction.opened(leg, report.status().holdsNode());
       return;
     }
-    leg.state.report(report.changes());
-    if (!store.withinLimit()) {
-      // The client has its reply, so it reads the error after its next command.
-      SqlError error = SqlError.PROXY_MEMORY_LIMIT;
-      output.writeError(error, error.message(), 1);
-      close(false);
+    if (!storeChanges(leg, report)) {
       return;
     }
     if (report.outcome() == Outcome.LEAVING) {
       left(leg);
       return;
     }
+    adoptStatus(leg, report);
+    leg.ready = true;
+    stopRunning();
+    if (request != null) {
+      finish(leg, report);
+    }
+  }
+
+  private void progressed(Leg leg, LinkFrame.Progress progress) {
+    output.completeReply(request);
+    request.advance(progress, ++commands);
+    leg.reported(progress.report().status());
+    if (storeChanges(leg, progress.report())) {
+      adoptStatus(leg, progress.report());
+      leg.loaded(true);
+      if (leg.home()) {
+        request.attempts.runsOn(leg);
+      }
+    }
+  }
+
+  /** Returns false if the session has ended for lack of memory. */
+  private boolean storeChanges(Leg leg, Report report) {
+    leg.state.report(report.changes());
+    if (!store.withinLimit()) {
+      // A client that has its reply reads the error after its next command.
+      SqlError error = SqlError.PROXY_MEMORY_LIMIT;
+      output.writeError(
+          error,
+          error.message(),
+          request == null || request.answered ? 1 : request.packet.sequence() + 1);
+      close(false);
+    }
+    return !closed;
+  }
+
+  private void adoptStatus(Leg leg, Report report) {
     if (status == null || status.maxPacketBytes() != report.status().maxPacketBytes()) {
       io.limitPackets(report.status().maxPacketBytes());
     }
@@ -465,18 +502,11 @@ public final class ProxySession {
       release(transaction.holder(), true);
     }
     transaction.reported(leg, status.holdsNode());
-    leg.ready = true;
-    stopRunning();
-    if (request != null) {
-      finish(leg, report);
-    }
   }
 
   private void left(Leg leg) {
     leg.backend.failed(clock.nanoTime());
-    if (leg.home()) {
-      primaryWithholds = false;
-    }
+
     transaction.detachFrom(leg);
     release(leg, true);
   }
@@ -519,7 +549,7 @@ public final class ProxySession {
   private void lost(Leg leg) {
     leg.backend.failed(clock.nanoTime());
     if ((leg == transaction.holder() && !mayLoseTransaction(leg))
-        || (leg.home() && primaryWithholds)
+        || (leg.home() && primaryWithholds && !(ticketsKnown && leg.restartable))
         || (leg == running && !mayRunAgain(leg))) {
       failUnknown("node " + leg.backend.member().name());
     } else if (refusedBulk(leg) && ++failedBulkyOpens >= MAX_BULKY_OPENS) {
@@ -565,8 +595,9 @@ public final class ProxySession {
   /** Closes a leg. A request that it was given is routed again. */
   private void release(Leg leg, boolean orderly) {
     legs.close(leg, orderly);
+    primaryWithholds &= !leg.home();
     if (leg == running) {
-      output.discardReplyEnd();
+      output.abandonReply();
     }
     if (leg == running && status == null) {
       running = null; // The login keeps its deadline.
@@ -607,7 +638,7 @@ public final class ProxySession {
       return;
     }
     closed = true;
-    output.discardReplyEnd();
+    output.abandonReply();
     cancelOffloaded();
     legs.all().forEach(leg -> legs.close(leg, orderly || !leg.home()));
     if (request != null) {

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.link.LinkFrame.Data;
 import io.polarj.sql.protocol.link.LinkFrame.Position;
+import io.polarj.sql.protocol.link.LinkFrame.Progress;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.protocol.packet.PacketReader;
@@ -36,8 +38,8 @@ final class Request {
   /** Intents and the process list use only this much of a statement. */
   private static final int MAX_INSPECTED_BYTES = 4096;
 
-  final Packet packet;
-  final Attempts attempts;
+  Packet packet;
+  Attempts attempts;
 
   /** Whether only the primary remains to run the command. */
   boolean primaryOnly;
@@ -74,6 +76,18 @@ final class Request {
     this.packet = packet;
   }
 
+  /** Drops the finished statements. It moves the header, since a batch can have thousands. */
+  void advance(Progress progress, long number) {
+    ByteBuf payload = packet.payload();
+    byte[] header = ByteBufUtil.getBytes(payload, payload.readerIndex(), progress.headerBytes());
+    int start = payload.writerIndex() - progress.restBytes() - header.length;
+    payload.setBytes(start, header).readerIndex(start);
+    packet = new Packet(payload, progress.report().restSequence(), Discard.NONE);
+    attempts = new Attempts(number);
+    answered = false;
+    rowSequence = Data.NO_ROW;
+  }
+
   /** Whether the client can take an error as the rest of the reply that it has begun to read. */
   boolean betweenRows() {
     return rowSequence != Data.NO_ROW;
@@ -97,6 +111,10 @@ final class Request {
 
   boolean quits() {
     return command() == QUIT;
+  }
+
+  boolean pings() {
+    return command() == PING;
   }
 
   /** Whether the reply has no end. */

@@ -30,6 +30,11 @@ public interface SessionIo {
   /** Takes over the buffer. */
   void sendToClient(ByteBuf bytes);
 
+  /** Runs the action once the bytes for the client so far have left this process, or are lost. */
+  default void afterSending(Runnable action) {
+    action.run();
+  }
+
   void startTls();
 
   /** The client's TLS session, once a packet has arrived through it. */

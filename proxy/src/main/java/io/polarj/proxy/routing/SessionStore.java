@@ -121,6 +121,12 @@ final class SessionStore {
     return queryAttributes;
   }
 
+  /** Whether a prepared statement has long data or a cursor. */
+  boolean hasStatementData() {
+    return pinningEntries > 0
+        && entries.keySet().stream().anyMatch(key -> key.kind() == Kind.STATEMENT_DATA);
+  }
+
   boolean pinnedToPrimary() {
     return pinningEntries > 0 || bulky();
   }

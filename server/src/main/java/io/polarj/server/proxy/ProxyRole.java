@@ -1,6 +1,7 @@
 package io.polarj.server.proxy;
 
 import io.netty.channel.epoll.Epoll;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
@@ -11,6 +12,7 @@ import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.proxy.LinkSockets;
 import io.polarj.proxy.ProxyServer;
+import io.polarj.proxy.routing.Drain;
 import io.polarj.proxy.routing.Locality;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
@@ -45,6 +47,7 @@ public final class ProxyRole implements Role {
   private final long incarnation = System.currentTimeMillis();
   private final String name;
   private final Duration drainLimit;
+  private final boolean onlyProxy;
   private final Path logDirectory;
   private final Set<String> reportReplicas;
   private final ProxyServer server;
@@ -59,6 +62,7 @@ public final class ProxyRole implements Role {
     address = new Address(settings.sqlHost(), port);
     name = cluster.hosts().serviceName("proxy", cluster.hosts().self().name());
     drainLimit = settings.get(FailoverKeys.DRAIN_TIMEOUT);
+    onlyProxy = cluster.hosts().otherAddresses().isEmpty();
     logDirectory = data.resolve("log");
     reportReplicas = cluster.hosts().reportReplicas(settings.get(ClientKeys.PROXY_REPORT_REPLICAS));
     server =
@@ -68,7 +72,7 @@ public final class ProxyRole implements Role {
             SqlTls.forClients(settings),
             settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
             reportReplicas,
-            cluster.hosts().otherAddresses().isEmpty()
+            onlyProxy
                 ? Locality.ONE_HOST
                 : Locality.of(cluster.host(), Runtime.getRuntime().availableProcessors()));
     try {
@@ -152,8 +156,10 @@ public final class ProxyRole implements Role {
 
   @Override
   public void close() {
-    try (StopProgress _ = StopProgress.countDown(logDirectory, "the proxy's clients", drainLimit)) {
-      server.drain(drainLimit);
+    Drain drain = new Drain(SystemClock.INSTANCE.nanoTime(), onlyProxy ? 0 : drainLimit.toNanos());
+    Duration limit = drainLimit.plusNanos(drain.servingNanos());
+    try (StopProgress _ = StopProgress.countDown(logDirectory, "the proxy's clients", limit)) {
+      server.drain(drain, limit);
     }
     reporter.close();
     topology.close();

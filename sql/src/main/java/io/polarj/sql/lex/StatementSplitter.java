@@ -69,6 +69,11 @@ public final class StatementSplitter {
     return statement;
   }
 
+  /** The index at which {@link #rest} begins. */
+  public int position() {
+    return position;
+  }
+
   /** The text after the last statement returned. */
   public String rest() {
     return sql.substring(position);

@@ -10,13 +10,9 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.lex.Identifiers;
-import io.polarj.sql.lex.StatementSplitter;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.account.Resource;
-import io.polarj.sql.metadata.variable.CharsetVariables;
-import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.Variables;
-import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.protocol.packet.Discard;
 import io.polarj.sql.protocol.packet.PacketChannel;
@@ -28,6 +24,7 @@ import io.polarj.sql.protocol.reply.TextRowWriter;
 import io.polarj.sql.protocol.statement.MeasuredStatements;
 import io.polarj.sql.protocol.statement.PreparedStatements;
 import io.polarj.sql.protocol.statement.QueryAttributes;
+import io.polarj.sql.protocol.statement.QueryStatements;
 import io.polarj.sql.session.ClientTls;
 import io.polarj.sql.session.ConnectionAttributes;
 import io.polarj.sql.session.Session;
@@ -75,6 +72,12 @@ public final class CommandPhase implements AutoCloseable {
   /** A command up to this size always runs, so that a connection can release what it holds. */
   private static final int UNCOUNTED_BYTES = 16 * 1024;
 
+  /** Precedes each statement of a command but the first, and sends the results so far. */
+  public interface BetweenStatements {
+    /** The command's first {@code headerBytes} and last {@code restBytes} remain to be run. */
+    void run(int headerBytes, int restBytes);
+  }
+
   private final Allocation commandMemory;
   private final PacketChannel channel;
   private final Session session;
@@ -88,7 +91,7 @@ public final class CommandPhase implements AutoCloseable {
   private final boolean interactive;
   private final int capabilities;
   private final SessionState.Part namedStatements;
-  private Runnable betweenStatements = () -> {};
+  private BetweenStatements betweenStatements;
   private Supplier<byte[]> unfinished;
   private BinlogDump dump;
   private boolean multiStatements;
@@ -100,6 +103,7 @@ public final class CommandPhase implements AutoCloseable {
   CommandPhase(
       PacketChannel channel, ServerContext server, Session session, Handshake handshake, int caps) {
     this.channel = channel;
+    this.betweenStatements = (_, _) -> channel.writer().send();
     this.commandMemory = session.memory().allocate();
     this.session = session;
     this.server = server.engine().server();
@@ -156,7 +160,7 @@ public final class CommandPhase implements AutoCloseable {
   }
 
   /** Adds this connection's state to that of a proxied session. */
-  public void relay(SessionState state, Runnable beforeLaterStatement) {
+  public void relay(SessionState state, BetweenStatements beforeLaterStatement) {
     betweenStatements = beforeLaterStatement;
     state.register(StateKey.Kind.PROTOCOL, new ProtocolState());
     state.register(StateKey.Kind.NAMED_STATEMENT, namedStatements);
@@ -314,7 +318,7 @@ public final class CommandPhase implements AutoCloseable {
     switch (command) {
       case QUERY -> query(in);
 
-      case STMT_PREPARE -> prepared.prepare(decodeStatement(in.readRest()));
+      case STMT_PREPARE -> prepared.prepare(QueryStatements.decode(in.readRest(), session));
 
       case STMT_RESET -> prepared.reset(in.readInt());
 
@@ -399,19 +403,14 @@ public final class CommandPhase implements AutoCloseable {
   }
 
   private TextCodec clientCodec() {
-    return TextCodec.of(session.variable(CharsetVariables.CHARACTER_SET_CLIENT));
-  }
-
-  private String decodeStatement(byte[] bytes) {
-
-    return clientCodec().decodeStatement(bytes, !session.sqlMode(SqlMode.NO_BACKSLASH_ESCAPES));
+    return QueryStatements.codecOf(session);
   }
 
   private void query(PacketReader in) {
     byte[] attributes = in.readBytes(hasAttributes(capabilities) ? QueryAttributes.length(in) : 0);
     session.statement().attributes(QueryAttributes.ofQuery(attributes, clientCodec()));
-    String text = decodeStatement(in.readRest());
-    StatementSplitter statements = new StatementSplitter(text);
+    QueryStatements statements = new QueryStatements(in.readRest(), session);
+    String text = statements.text();
     boolean more = statements.hasNext();
     if (!more) {
       if (text.chars().allMatch(c -> c <= ' ' || c == ';')) {
@@ -420,30 +419,18 @@ public final class CommandPhase implements AutoCloseable {
       reply.ok(session, 0, 0, 0, ""); // only comments
     }
     for (boolean first = true; more; first = false) {
-      String statement = MySqlParser.nextStatement(statements, session.variables().parserOptions());
+      String statement = statements.next();
       more = statements.hasNext();
       if (more && !multiStatements) {
         throw session.audit().rejected(text, SqlError.syntax(text, statement.length() + 1));
       }
-      TextCodec before = clientCodec();
       if (!first) {
-        StatementSplitter later = statements;
-        unfinished =
-            () ->
-                Bytes.concat(
-                    new byte[] {QUERY},
-                    attributes,
-                    before.encode(later.hasNext() ? statement + ";" + later.rest() : statement));
-        reply.out().send();
-        betweenStatements.run();
+        unfinished = () -> Bytes.concat(new byte[] {QUERY}, attributes, statements.rest());
+        betweenStatements.run(1 + attributes.length, statements.restBytes());
       }
       ResultWriter writer = new ResultWriter(reply, session, new TextRowWriter());
       executor.execute(statement, writer);
       writer.finish(more ? ReplyWriter.MORE_RESULTS : 0);
-      if (more && clientCodec() != before) {
-        // SET NAMES also applies to the remaining statements of the packet.
-        statements = new StatementSplitter(decodeStatement(before.encode(statements.rest())));
-      }
     }
   }
 

@@ -37,6 +37,11 @@ public interface CommandEffects {
 
   default void failed(SqlException error) {}
 
+  /** Whether the client has rows of an earlier attempt, so that only an error can follow. */
+  default boolean rowsSent() {
+    return false;
+  }
+
   /**
    * If an earlier attempt has committed the client's statement, reports its result and returns
    * true. Throws if the client can no longer get that result.

@@ -54,6 +54,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int LAST_DATA = 11;
   private static final int SUSPENDED = 12;
   private static final int ROW_DATA = 13;
+  private static final int MID_ROW_DATA = 14;
+  private static final int PROGRESS = 15;
 
   /** The flags of a command. */
   private static final int ASIDE = 1;
@@ -124,6 +126,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         writeText(out, activity.sql());
         out.writeLong(activity.elapsedMillis());
       }
+      case Data data when data.rowSequence() == Data.MID_ROW -> out.writeByte(MID_ROW_DATA);
       case Data data when data.rowSequence() != Data.NO_ROW ->
           out.writeByte(ROW_DATA).writeByte(data.rowSequence());
       case Data data -> out.writeByte(data.last() ? LAST_DATA : DATA);
@@ -131,20 +134,24 @@ public final class LinkCodec extends ByteToMessageDecoder {
           out.writeByte(START_COMPRESSION)
               .writeByte(chosen.algorithm().ordinal())
               .writeByte(chosen.level());
-      case Report report -> {
-        Status status = report.status();
-        out.writeByte(REPORT).writeByte(report.outcome().ordinal());
-        out.writeBoolean(status.holdsNode()).writeBoolean(status.withholds());
-        out.writeBoolean(status.autocommit()).writeBoolean(status.readOnly());
-        out.writeInt(status.waitTimeoutSeconds()).writeInt(status.maxPacketBytes());
-        writeChanges(out, report.changes());
-        writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
-        out.writeByte(report.restSequence()).writeBoolean(status.strict());
-        out.writeBoolean(status.declinesReports()).writeBoolean(status.restrictsReads());
-        writePosition(out.writeBoolean(status.restartable()), status.receiptPosition());
-      }
+      case Report report -> writeReport(out.writeByte(REPORT), report);
+      case LinkFrame.Progress(Report report, int headerBytes, int restBytes) ->
+          writeReport(out.writeByte(PROGRESS).writeInt(headerBytes).writeInt(restBytes), report);
       case Signal signal -> out.writeByte(SIGNAL).writeByte(signal.ordinal());
     }
+  }
+
+  private static void writeReport(ByteBuf out, Report report) {
+    Status status = report.status();
+    out.writeByte(report.outcome().ordinal());
+    out.writeBoolean(status.holdsNode()).writeBoolean(status.withholds());
+    out.writeBoolean(status.autocommit()).writeBoolean(status.readOnly());
+    out.writeInt(status.waitTimeoutSeconds()).writeInt(status.maxPacketBytes());
+    writeChanges(out, report.changes());
+    writeBytes(out.writeBoolean(report.endedTransaction()), report.rest());
+    out.writeByte(report.restSequence()).writeBoolean(status.strict());
+    out.writeBoolean(status.declinesReports()).writeBoolean(status.restrictsReads());
+    writePosition(out.writeBoolean(status.restartable()), status.receiptPosition());
   }
 
   private static void writeTicket(ByteBuf out, Ticket ticket) {
@@ -189,7 +196,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > ROW_DATA) {
+    if (length < 1 || type < OPEN || type > PROGRESS) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -230,6 +237,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       case ACTIVITY -> new Activity(readText(in), readText(in), in.readLong());
       case DATA, LAST_DATA -> new Data(in.retainedSlice(), type == LAST_DATA);
+      case MID_ROW_DATA -> new Data(in.retainedSlice(), false, Data.MID_ROW);
       case ROW_DATA -> {
         int sequence = in.readUnsignedByte();
         yield new Data(in.retainedSlice(), false, sequence);
@@ -238,6 +246,11 @@ public final class LinkCodec extends ByteToMessageDecoder {
           new LinkFrame.StartCompression(
               new Compression(Compression.Algorithm.values()[in.readByte()], in.readByte()));
       case REPORT -> readReport(in);
+      case PROGRESS -> {
+        int headerBytes = in.readInt();
+        int restBytes = in.readInt();
+        yield new LinkFrame.Progress(readReport(in), headerBytes, restBytes);
+      }
       default -> Signal.values()[in.readByte()];
     };
   }

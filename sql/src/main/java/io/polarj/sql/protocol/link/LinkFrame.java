@@ -53,7 +53,7 @@ public sealed interface LinkFrame {
    * @param restrictsReads whether the node understands {@link Command#restricted}, which release
    *     0.5 ignores
    * @param restartable whether the session can continue on another node without its open
-   *     transaction
+   *     transaction and its cursors
    * @param receiptPosition precedes all later commits; NONE unless the node accepts {@link Ticket}s
    */
   record Status(
@@ -79,6 +79,11 @@ public sealed interface LinkFrame {
    */
   record Ticket(long number, Position lostAfter, boolean transactionLost, boolean rowsSent) {
     public static final Ticket NONE = new Ticket(0, Position.NONE, false, false);
+
+    /** See {@link Progress}. */
+    public Ticket next() {
+      return new Ticket(number + 1, Position.NONE, false, false);
+    }
 
     public boolean present() {
       return number != 0;
@@ -166,6 +171,9 @@ public sealed interface LinkFrame {
   record Data(ByteBuf bytes, boolean last, int rowSequence) implements LinkFrame {
     public static final int NO_ROW = -1;
 
+    /** The bytes end inside a row. */
+    public static final int MID_ROW = -2;
+
     public Data(ByteBuf bytes, boolean last) {
       this(bytes, last, NO_ROW);
     }
@@ -190,6 +198,13 @@ public sealed interface LinkFrame {
     }
   }
 
+  /**
+   * The end of a statement that is not its command's last. The node continues with the rest, as if
+   * the proxy had sent that with the next ticket. The rest consists of the first {@code
+   * headerBytes} and the last {@code restBytes} of the command.
+   */
+  record Progress(Report report, int headerBytes, int restBytes) implements LinkFrame {}
+
   enum Signal implements LinkFrame {
     /** The node needs the client's next packet, for a login or LOAD DATA LOCAL. */
     WANT_PACKET,
@@ -207,6 +222,8 @@ public sealed interface LinkFrame {
      */
     SIDE_EFFECT,
     /** The node can neither answer a retried command nor run it again. */
-    OUTCOME_UNKNOWN
+    OUTCOME_UNKNOWN,
+    /** The proxy returns it, which shows that it has received all earlier frames. */
+    ECHO
   }
 }

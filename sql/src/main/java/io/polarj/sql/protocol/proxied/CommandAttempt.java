@@ -56,6 +56,9 @@ final class CommandAttempt implements CommandEffects {
   private boolean sideEffect;
   private boolean nodeFailed;
 
+  /** Whether the proxy may still take an earlier statement for the current one. */
+  private boolean aheadOfProxy;
+
   CommandAttempt(
       Session session, SessionState state, LinkPackets packets, long sessionKey, Ticket ticket) {
     this.session = session;
@@ -65,6 +68,13 @@ final class CommandAttempt implements CommandEffects {
     this.ticket = ticket;
     receipts = session.services().engine().receipts().orElse(null);
     replyStart = packets.writer().mark();
+  }
+
+  /** The attempt for the command's next statement, once this one's progress has been sent. */
+  CommandAttempt next() {
+    CommandAttempt next = new CommandAttempt(session, state, packets, sessionKey, ticket.next());
+    next.aheadOfProxy = true;
+    return next;
   }
 
   /** Continues where earlier attempts have left the session. Returns false if that is unknown. */
@@ -126,6 +136,11 @@ final class CommandAttempt implements CommandEffects {
     return true;
   }
 
+  @Override
+  public boolean rowsSent() {
+    return ticket.rowsSent();
+  }
+
   private SqlException recorded(SqlException error) {
     session.warnings().clear();
     session.warnings().add(Warnings.Entry.of(error));
@@ -144,6 +159,9 @@ final class CommandAttempt implements CommandEffects {
 
   @Override
   public void beforeCommit(Transaction transaction, CommitPoint point) {
+    if (aheadOfProxy) {
+      confirm(Signal.ECHO); // This receipt replaces that of any earlier statement.
+    }
     if (receipts != null) {
       receipts.attach(
           transaction, new Receipts.Receipt(sessionKey, ticket.number(), content(point).encode()));
@@ -152,7 +170,7 @@ final class CommandAttempt implements CommandEffects {
   }
 
   private ReceiptContent content(CommitPoint point) {
-    if (committed || sideEffect || !packets.firstStatement()) {
+    if (committed || sideEffect) {
       return Progress.PARTIAL;
     }
     PacketWriter writer = packets.writer();
@@ -176,7 +194,7 @@ final class CommandAttempt implements CommandEffects {
         state.peekChanges().stream()
             .filter(change -> change.key().kind() != StateKey.Kind.STATEMENT)
             .toList();
-    return state.withholds() ? Progress.PARTIAL : new Result(reply, changes);
+    return state.withholdsEssentials() ? Progress.PARTIAL : new Result(reply, changes);
   }
 
   @Override
@@ -185,15 +203,22 @@ final class CommandAttempt implements CommandEffects {
       return;
     }
     try {
-      packets.confirm(Signal.SIDE_EFFECT);
+      confirm(Signal.SIDE_EFFECT);
       sideEffect = true;
+    } catch (SqlException e) {
+      // Unlike an error, this passes through the condition handlers of a procedure.
+      throw new Redirect(Redirect.Reason.UNAVAILABLE, e);
+    }
+  }
+
+  private void confirm(Signal signal) {
+    try {
+      packets.confirm(signal);
+      aheadOfProxy = false;
     } catch (PacketChannel.Closed e) {
       packets.abort();
       nodeFailed = true;
-      // Unlike an error, this passes through the condition handlers of a procedure.
-      throw new Redirect(
-          Redirect.Reason.UNAVAILABLE,
-          new SqlException(SqlError.NET_ERROR_ON_WRITE, "The proxy does not answer", e));
+      throw new SqlException(SqlError.NET_ERROR_ON_WRITE, "The proxy does not answer", e);
     }
   }
 

@@ -67,6 +67,9 @@ final class LinkConnection implements ServedConnection {
   /** Stands in for the replica's read-only transaction while a command runs aside. */
   private Transaction aside;
 
+  /** That of the current statement; null if its command has no ticket. */
+  private CommandAttempt attempt;
+
   /** Where the reply to the current statement starts. */
   private PacketWriter.Mark mark;
 
@@ -225,11 +228,13 @@ final class LinkConnection implements ServedConnection {
   private void execute(LinkFrame.Command command) throws PacketChannel.Closed {
     Outcome outcome = Outcome.DONE;
     byte[] rest = null;
-    CommandAttempt attempt = null;
+    attempt = null;
     executing = true;
     try {
       prepareFor(command);
-      attempt = beginAttempt(command.ticket());
+      if (command.ticket().present()) {
+        beginAttempt(command.ticket());
+      }
       statementBegins();
       session.consistency().latestCommit(command.latestCommit().inLog());
       commands.answer(packets.unwrap(command).retained());
@@ -244,7 +249,7 @@ final class LinkConnection implements ServedConnection {
     }
     placement.restrict(false);
     if (attempt != null) {
-      endAttempt(attempt);
+      endAttempt();
     }
     if (client.closed()
         && (placement.offloaded() || command.restricted())
@@ -260,17 +265,7 @@ final class LinkConnection implements ServedConnection {
     }
     boolean ranAside = aside != null;
     boolean endedTransaction = ranAside && !endAside();
-    if (!placement.holdsNode()) {
-      if (outcome == Outcome.DONE || rest != null) {
-        observe();
-      }
-      state.checkpoint(placement.offloaded() || ranAside);
-    } else if (placement.offloaded()) {
-      state.checkpoint(false); // The next command may run aside.
-    } else if (receipts().isPresent()) {
-      reportsInTransaction = true;
-      state.checkpointCommitted();
-    }
+    checkpoint(outcome == Outcome.DONE || rest != null, ranAside);
     int restSequence = mark.sequence() - 1;
     packets.send(
         new Report(
@@ -282,12 +277,22 @@ final class LinkConnection implements ServedConnection {
             restSequence));
   }
 
-  /** Returns null for a command without a ticket. */
-  private CommandAttempt beginAttempt(LinkFrame.Ticket ticket) throws PacketChannel.Closed {
-    if (!ticket.present()) {
-      return null;
+  private void checkpoint(boolean anyStatementRan, boolean ranAside) {
+    if (!placement.holdsNode()) {
+      if (anyStatementRan) {
+        observe();
+      }
+      state.checkpoint(placement.offloaded() || ranAside);
+    } else if (placement.offloaded()) {
+      state.checkpoint(false); // The next command may run aside.
+    } else if (receipts().isPresent()) {
+      reportsInTransaction = true;
+      state.checkpointCommitted();
     }
-    CommandAttempt attempt = new CommandAttempt(session, state, packets, open.sessionKey(), ticket);
+  }
+
+  private void beginAttempt(LinkFrame.Ticket ticket) throws PacketChannel.Closed {
+    attempt = new CommandAttempt(session, state, packets, open.sessionKey(), ticket);
     try {
       if (ticket.retry()) {
         server.engine().server().requireCurrent();
@@ -301,10 +306,9 @@ final class LinkConnection implements ServedConnection {
       throw new PacketChannel.Closed("cannot resolve a command: " + e.getMessage(), e);
     }
     placement.effects(attempt);
-    return attempt;
   }
 
-  private void endAttempt(CommandAttempt attempt) throws PacketChannel.Closed {
+  private void endAttempt() throws PacketChannel.Closed {
     hasReceipt |= attempt.committed();
     if ((attempt.needsRetry() || client.closed()) && packets.writer().rewind(mark)) {
       client.close(); // Without a reply, the proxy retries.
@@ -363,7 +367,6 @@ final class LinkConnection implements ServedConnection {
       throw new PacketChannel.Closed("cannot restore the session: " + e.getMessage(), e);
     }
     mark = packets.writer().mark();
-    packets.firstStatement(true);
     placement.declineReports(command.declineReport());
     placement.restrict(command.restricted());
     if (command.aside()) {
@@ -375,17 +378,26 @@ final class LinkConnection implements ServedConnection {
   }
 
   /** Makes the results so far final, so that only the remaining statements can be redirected. */
-  private void betweenStatements() {
-    mark = packets.writer().mark();
-    packets.firstStatement(false);
+  private void betweenStatements(int headerBytes, int restBytes) {
     placement.declineReports(false); // Only the first statement is known to be a query.
-    if (placement.offloaded() || aside != null || !placement.holdsNode()) {
-      state.checkpoint(false);
-    } else if (receipts().isPresent()) {
-      state.checkpointCommitted();
-    }
     if (aside != null || placement.restricted()) {
+      mark = packets.writer().mark();
+      state.checkpoint(false);
       throw new Redirect(Redirect.Reason.REROUTE);
+    }
+    checkpoint(true, false);
+    if (attempt != null || (placement.offloaded() && open.sessionKey() != 0)) {
+      int sequence = packets.writer().mark().sequence() - 1;
+      Report report =
+          new Report(Outcome.DONE, status(false), state.takeChanges(), false, null, sequence);
+      packets.send(new LinkFrame.Progress(report, headerBytes, restBytes));
+    }
+    packets.writer().send();
+    mark = packets.writer().mark();
+    if (attempt != null) {
+      hasReceipt |= attempt.committed();
+      attempt = attempt.next();
+      placement.effects(attempt);
     }
     statementBegins();
   }
@@ -436,8 +448,15 @@ final class LinkConnection implements ServedConnection {
         session.consistency().mayBeStrict(),
         true,
         true,
-        (placement.offloaded() || reportsInTransaction) && placement.holdsOnlyTransaction(),
+        restartable(),
         receiptPosition());
+  }
+
+  private boolean restartable() {
+    return !state.withholdsEssentials()
+        && (!placement.holdsNode()
+            || ((placement.offloaded() || reportsInTransaction)
+                && placement.holdsOnlyTransaction()));
   }
 
   /** Hands the session to the proxy. Closing first could discard the report in transit. */

@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  * compression.
  */
 final class LinkPackets implements PacketChannel {
-  /** Bounds what the proxy buffers of a large row. */
+  /** Bounds what the proxy must buffer of a large row. */
   private static final int MAX_DATA_BYTES = 256 * 1024;
 
   private final LinkEnd io;
@@ -33,7 +33,6 @@ final class LinkPackets implements PacketChannel {
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private ClientTls established = ClientTls.NONE;
   private boolean reporting;
-  private boolean firstStatement;
 
   LinkPackets(LinkEnd io, LinkFrame.Open open, Session session) {
     this.io = io;
@@ -62,34 +61,24 @@ final class LinkPackets implements PacketChannel {
         int length = Math.min(bytes.readableBytes(), MAX_DATA_BYTES);
         ByteBuf part = bytes.readSlice(length);
         boolean complete = !bytes.isReadable();
-        io.write(
-            new LinkFrame.Data(
-                part, reporting && complete, complete ? rowSequence() : LinkFrame.Data.NO_ROW));
+        io.write(new LinkFrame.Data(part, reporting && complete, rowSequence(complete)));
       }
     } finally {
       bytes.release();
     }
   }
 
-  /** An error in a later statement would imply that the session has kept the earlier ones. */
-  private int rowSequence() {
-    return marksLastData && firstStatement && writer.betweenRows()
-        ? (writer.mark().sequence() - 1) & 0xff
-        : LinkFrame.Data.NO_ROW;
-  }
-
-  /** Whether the packets answer the first statement of their command. */
-  boolean firstStatement() {
-    return firstStatement;
-  }
-
-  void firstStatement(boolean value) {
-    firstStatement = value;
+  private int rowSequence(boolean complete) {
+    if (!marksLastData || !writer.betweenRows()) {
+      return LinkFrame.Data.NO_ROW;
+    }
+    return complete ? (writer.mark().sequence() - 1) & 0xff : LinkFrame.Data.MID_ROW;
   }
 
   /** Sends the gathered packets and then the frame, in one system call. */
   void send(LinkFrame frame) {
-    reporting = marksLastData && frame instanceof LinkFrame.Report;
+    reporting =
+        marksLastData && (frame instanceof LinkFrame.Report || frame instanceof LinkFrame.Progress);
     writer.handOver();
     reporting = false;
     io.write(frame);

@@ -34,9 +34,7 @@ sealed interface ReceiptContent {
   /** The packets of a result set, apart from its end. None if they were too large to keep. */
   record Rows(byte[] packets, int nextSequence) implements Reply {}
 
-  /**
-   * The command's first statement is complete, with this reply and these changes of its session.
-   */
+  /** The statement is complete, with this reply and these changes of its session. */
   record Result(Reply reply, List<StateChange> changes) implements ReceiptContent {
     /** A result that is too large loses its rows, or else becomes {@link Progress#PARTIAL}. */
     @Override

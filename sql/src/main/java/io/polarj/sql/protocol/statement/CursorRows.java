@@ -5,6 +5,7 @@ import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.protocol.reply.BinaryRowWriter;
 import io.polarj.sql.protocol.reply.ResultEncoding;
+import io.polarj.sql.session.CommandEffects;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.spill.RowQueue;
@@ -15,12 +16,14 @@ import java.util.List;
 /** The rows of a statement executed with a server-side cursor, kept until they are fetched. */
 final class CursorRows implements ResultSink, Cursor {
   private final RowQueue rows;
+  private final CommandEffects effects;
   private List<ResultColumn> columns;
   private long affected;
   private long lastInsertId;
   private String info = "";
 
-  CursorRows(RowQueue rows) {
+  CursorRows(RowQueue rows, CommandEffects effects) {
+    this.effects = effects;
     this.rows = rows;
   }
 
@@ -35,13 +38,16 @@ final class CursorRows implements ResultSink, Cursor {
   }
 
   @Override
-  public void end() {}
+  public void end() {
+    effects.returnedRows();
+  }
 
   @Override
   public void ok(long affectedRows, long insertId, String text) {
     affected = affectedRows;
     lastInsertId = insertId;
     info = text;
+    effects.succeeded(affectedRows, insertId, text);
   }
 
   /** Null for a statement without a result set. */

@@ -30,6 +30,7 @@ final class PreparedHandle {
   private final ByteArrayOutputStream[] longData;
   private int[] parameterTypes;
   private Cursor cursor;
+  private boolean restored;
   private SqlException longDataError;
 
   PreparedHandle(int id, DeferredPlan source, int parameterCount, Session session) {
@@ -162,6 +163,7 @@ final class PreparedHandle {
     if (existing != null) {
       decoded.close();
     }
+    decoded.restored = true;
     PreparedHandle handle = existing == null ? decoded : existing;
     handle.parameterTypes = in.hasMore() ? new int[handle.parameterCount()] : null;
     if (in.hasMore()) {
@@ -172,12 +174,25 @@ final class PreparedHandle {
 
   /** Whether the statement has long data or a cursor. */
   boolean hasData() {
+    return cursor != null || hasLongData();
+  }
+
+  long longDataBytes() {
+    return Arrays.stream(longData).mapToLong(data -> data == null ? 0 : data.size()).sum();
+  }
+
+  /** Whether it has come from another node, and has not been executed here. */
+  boolean moved() {
+    return restored && statement == null;
+  }
+
+  boolean hasLongData() {
     for (ByteArrayOutputStream data : longData) {
       if (data != null) {
         return true;
       }
     }
-    return longDataError != null || cursor != null;
+    return longDataError != null;
   }
 
   byte[] encodeData(PacketWriter packets, Session session) {

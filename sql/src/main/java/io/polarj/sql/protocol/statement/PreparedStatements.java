@@ -15,6 +15,7 @@ import io.polarj.sql.protocol.reply.BinaryRowWriter;
 import io.polarj.sql.protocol.reply.ReplyWriter;
 import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.SessionTransaction;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.monitor.PreparedSource;
@@ -30,6 +31,9 @@ public final class PreparedStatements implements PreparedSource {
 
   private static final int CURSOR_READ_ONLY = 1;
   private static final int PARAMETER_COUNT_AVAILABLE = 8;
+
+  /** The proxy gets a copy of long data up to this size, so that it survives a failover. */
+  private static final long REPORTED_LONG_DATA_BYTES = 64 * 1024;
 
   private final ReplyWriter reply;
   private final Session session;
@@ -139,7 +143,7 @@ public final class PreparedStatements implements PreparedSource {
   }
 
   private void executeWithCursor(PreparedHandle handle, Object[] parameters) {
-    CursorRows rows = new CursorRows(executor.newCursorRows());
+    CursorRows rows = new CursorRows(executor.newCursorRows(), session.placement().effects());
     try {
       measured.execute(handle, parameters, rows);
       handle.cursor(rows.columns() == null ? null : rows);
@@ -171,14 +175,17 @@ public final class PreparedStatements implements PreparedSource {
     PreparedHandle handle = require(in.readInt(), "mysqld_stmt_fetch");
     long wanted = in.readInt() & 0xffffffffL;
     Cursor cursor = handle.cursor();
-    if (cursor == null) {
-      throw SqlError.UNKNOWN.with("The statement (" + handle.id() + ") has no open cursor.");
-    }
     dataChanges(handle);
+    if (cursor == null || session.placement().effects().rowsSent()) {
+      handle.cursor(null);
+      throw missingCursor(handle);
+    }
+    reply.out().betweenRows(true);
     for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
       session.statistics().increment(StatusCounter.POLARJ_ROWS_SENT);
       cursor.writeNext(reply.out(), session);
     }
+    reply.out().betweenRows(false);
     int status =
         cursor.isEmpty()
             ? ReplyWriter.CURSOR_EXISTS | ReplyWriter.LAST_ROW_SENT
@@ -187,6 +194,16 @@ public final class PreparedStatements implements PreparedSource {
       handle.cursor(null);
     }
     reply.endOfRows(session, status);
+  }
+
+  private SqlException missingCursor(PreparedHandle handle) {
+    if (session.transactions().lost()) {
+      session.transactions().complete(false, false);
+      return SessionTransaction.lostError();
+    }
+    String cause =
+        handle.moved() ? " A failover closes cursors; execute the query again for its rows." : "";
+    return SqlError.UNKNOWN.with("The statement (" + handle.id() + ") has no open cursor." + cause);
   }
 
   /** Sends no reply. The next execution of the statement reports any error. */
@@ -300,12 +317,20 @@ public final class PreparedStatements implements PreparedSource {
     @Override
     public boolean bulky(String id) {
       PreparedHandle handle = handles.get(Integer.valueOf(id));
-      return handle != null && handle.hasData();
+      return handle != null
+          && (handle.cursor() != null || handle.longDataBytes() > REPORTED_LONG_DATA_BYTES);
+    }
+
+    @Override
+    public boolean expendable(String id) {
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      return handle == null || !handle.hasLongData();
     }
 
     @Override
     public byte[] encode(String id) {
-      return bulky(id) ? handles.get(Integer.valueOf(id)).encodeData(reply.out(), session) : null;
+      PreparedHandle handle = handles.get(Integer.valueOf(id));
+      return handle != null && handle.hasData() ? handle.encodeData(reply.out(), session) : null;
     }
 
     @Override

@@ -39,6 +39,11 @@ public final class SessionState {
       return false;
     }
 
+    /** Whether the session can outlive a bulky entry, because its next use then gets an error. */
+    default boolean expendable(String name) {
+      return false;
+    }
+
     /** Whether a rollback of the open transaction would change the kind's entries. */
     default boolean uncommitted() {
       return false;
@@ -204,5 +209,11 @@ public final class SessionState {
   /** Whether the last checkpoint left entries out, so that only this node has them. */
   public boolean withholds() {
     return !withheld.isEmpty();
+  }
+
+  /** Whether the session could not continue without the entries that only this node has. */
+  public boolean withholdsEssentials() {
+    return withholds()
+        && !withheld.stream().allMatch(key -> parts.get(key.kind()).expendable(key.name()));
   }
 }

@@ -1,0 +1,288 @@
+package io.polarj.proxy.routing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.link.LinkFrame.Command;
+import io.polarj.sql.protocol.link.LinkFrame.Open;
+import io.polarj.sql.protocol.link.LinkFrame.Outcome;
+import io.polarj.sql.protocol.link.LinkFrame.Position;
+import io.polarj.sql.protocol.link.LinkFrame.Report;
+import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.protocol.link.LinkFrame.Ticket;
+import io.polarj.sql.session.StateKey.Kind;
+import io.polarj.sql.session.transfer.StateChange;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands and transactions of a node that fails or leaves. */
+@NullMarked
+final class LostNodeTest extends ScriptedCluster {
+  @Test
+  void aReadIsRepeatedOnlyUntilTheClientHasRows() {
+    topology("a", "b", "c");
+    client.query("SELECT").breaks();
+    assertThat(client.executed).containsExactlyInAnyOrder("b:SELECT", "c:SELECT");
+    client.running.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8), false));
+    client.running.breaks();
+    assertThat(client.executed).hasSize(2);
+    assertThat(client.received).hasToString("row");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aReadLeavesAFrozenReplica() {
+    client.query("SELECT");
+    topology("a");
+    assertThat(client.executed).containsExactly("b:SELECT", "a:SELECT");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COMMIT, true",
+    "COMMIT, false",
+    "INSERT, true",
+    "/*FORCE_PRIMARY*/ SELECT f(), false"
+  })
+  void aCommandWithAnUnknownOutcomeIsNeverRepeated(String sql, boolean frozen) {
+    if (sql.equals("COMMIT")) {
+      client.run("BEGIN", IN_TRANSACTION);
+    }
+    Client.FakeLink link = client.query(sql);
+    if (!frozen) {
+      link.breaks();
+    }
+    promote("b");
+    assertThat(client.executed).last().isEqualTo("a:" + sql);
+    assertThat(client.received).contains("outcome of the statement is unknown");
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void anIdleSessionAndAnUnansweredBeginSurviveAFailover() {
+    Client.FakeLink home = client.run("SET", IDLE, set(X, 1));
+    client.query("BEGIN");
+    home.breaks();
+    promote("", "b");
+    promote("b");
+    assertThat(client.executed).endsWith("a:BEGIN", "b:BEGIN");
+    assertThat(client.running.state.get(X)).containsExactly(1);
+    assertThat(client.received).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSessionDoesNotOutliveItsTransactionOrItsWithheldState(boolean transaction) {
+    client.run("INSERT", transaction ? IN_TRANSACTION : WITHHOLDING).breaks();
+    assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aCommandThatCrossesAHandoverRunsOnTheNextPrimary() {
+    StateChange tables = set(Kind.TEMPORARY_TABLES.key(), 9);
+    client.run("CREATE", WITHHOLDING);
+    client.query("INSERT").report(Outcome.LEAVING, IDLE, tables);
+    promote("b", "a");
+    assertThat(client.executed).endsWith("a:INSERT", "b:INSERT");
+    assertThat(client.running.state).containsKey(tables.key());
+    assertThat(client.closed).isFalse();
+  }
+
+  @Test
+  void readsContinueWithoutAPrimaryAndWritesTimeOut() {
+    promote("", "b");
+    assertThat(client.run("SELECT", IDLE).node).isEqualTo("b");
+    client.query("INSERT");
+    elapse(backends.primaryWaitNanos());
+    assertThat(client.executed).hasSize(1);
+    assertThat(client.received).contains("nothing was executed");
+    assertThat(client.closed).isTrue();
+  }
+
+  private static Status withReceipts(long lsn, boolean holdsNode, boolean restartable) {
+    return new Status(
+        holdsNode,
+        false,
+        true,
+        false,
+        3600,
+        1 << 20,
+        true,
+        true,
+        true,
+        restartable,
+        new Position(lsn, 1));
+  }
+
+  private void connectWithReceipts() {
+    idleStatus = withReceipts(10, false, false);
+    client = new Client();
+  }
+
+  private Ticket lastTicket() {
+    return ((Command) client.running.frames.getLast()).ticket();
+  }
+
+  @Test
+  void aRetryKeepsItsFirstPositionThroughASecondFailover() {
+    connectWithReceipts();
+    client.run("BEGIN", withReceipts(20, true, true));
+    client.query("COMMIT").receive(new LinkFrame.Data(Unpooled.copiedBuffer("ok", UTF_8), true));
+    idleStatus = withReceipts(30, false, false);
+    promote("b", "c");
+    promote("c", "a");
+    assertThat(client.executed).containsExactly("a:BEGIN", "a:COMMIT", "b:COMMIT", "c:COMMIT");
+    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), true, false));
+    assertThat(client.received).isEmpty();
+    client.running.report(Outcome.DONE, idleStatus);
+    client.query("DELETE");
+    assertThat(lastTicket()).isEqualTo(new Ticket(3, Position.NONE, false, false));
+  }
+
+  @Test
+  void aNodeWithoutReceiptsGetsNoTicket() {
+    client.query("DELETE");
+    assertThat(lastTicket()).isEqualTo(Ticket.NONE);
+  }
+
+  @Test
+  void aCommandInDoubtIsNeverSaidNotToHaveRun() {
+    connectWithReceipts();
+    client.query("DELETE");
+    promote("", "b");
+    elapse(backends.primaryWaitNanos());
+    assertThat(client.received).contains("is unknown");
+  }
+
+  @Test
+  void aCommandThatOutlivesSeveralPrimariesIsGivenUp() {
+    connectWithReceipts();
+    client.query("DELETE");
+    for (int i = 0; i < Attempts.MAX_LOST_PRIMARIES; i++) {
+      promote("a", "b");
+    }
+    assertThat(client.executed).hasSize(Attempts.MAX_LOST_PRIMARIES);
+    assertThat(client.received).contains("is unknown");
+  }
+
+  @Test
+  void thePrimaryReportsATransactionThatAReplicaHasLost() {
+    connectWithReceipts();
+    client.run("START TRANSACTION READ ONLY", withReceipts(10, true, true)).breaks();
+    assertThat(client.query("SELECT 1").node).isEqualTo("a");
+    assertThat(lastTicket().transactionLost()).isTrue();
+  }
+
+  @Test
+  void anIdleProxyKeepsItsPositionRecent() {
+    connectWithReceipts();
+    Client.FakeLink home = client.links.getFirst();
+    elapse(Backend.POSITION_REFRESH_NANOS);
+    assertThat(home.frames.getLast()).isEqualTo(LinkFrame.Signal.WANT_POSITION);
+    home.receive(new Position(99, 1));
+    client.query("DELETE");
+    promote("b", "c");
+    assertThat(lastTicket().lostAfter().lsn()).isEqualTo(99);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void thePrimaryEndsTheRowsOfALostReplicaUnlessOneIsIncomplete(boolean complete) {
+    connectWithReceipts();
+    Client.FakeLink replica = client.query("SELECT");
+    replica.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8), false, 7));
+    if (!complete) {
+      replica.receive(new LinkFrame.Data(Unpooled.copiedBuffer("r", UTF_8), false));
+    }
+    replica.breaks();
+    assertThat(client.closed).isEqualTo(!complete);
+    if (complete) {
+      assertThat(client.running.node).isEqualTo("a");
+      assertThat(lastTicket().rowsSent()).isTrue();
+      assertThat(((Command) client.running.frames.getLast()).sequence()).isEqualTo(7);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSuspendedTransactionIsLostUnlessAPrimaryConfirmsIt(boolean resumed) {
+    connectWithReceipts();
+    Client.FakeLink old = client.run("BEGIN", withReceipts(10, true, true));
+    old.receive(new LinkFrame.Suspended(42));
+    old.report(Outcome.LEAVING, idleStatus);
+    client.acceptsLinks = false;
+    promote("b", "c");
+    promote("c", "a");
+    client.query("SELECT");
+    assertThat(claimedToken()).isEqualTo(42);
+    client.links.getLast().report(Outcome.DONE, withReceipts(20, resumed, resumed));
+    assertThat(client.executed).containsExactly("a:BEGIN", "c:SELECT");
+    assertThat(lastTicket().transactionLost()).isEqualTo(!resumed);
+    promote("a", "b");
+    assertThat(claimedToken()).isZero();
+  }
+
+  private long claimedToken() {
+    return ((Open) client.links.getLast().frames.getFirst()).suspension();
+  }
+
+  @Test
+  void theRestOfACommandHasItsOwnTicket() {
+    connectWithReceipts();
+    Report first =
+        new Report(Outcome.DONE, withReceipts(20, false, true), List.of(set(X, 1)), false, null, 3);
+    client.query("INSERT;DELETE").receive(new LinkFrame.Progress(first, 1, "DELETE".length()));
+    promote("b", "c");
+    assertThat(client.executed).containsExactly("a:INSERT;DELETE", "b:DELETE");
+    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), false, false));
+    assertThat(client.running.state).containsKey(X);
+  }
+
+  @Test
+  void aClientGetsExactlyTheCompleteRowsOfALostNode() {
+    for (int seed = 0; seed < 200; seed++) {
+      Random random = new Random(seed);
+      connectWithReceipts();
+      Client.FakeLink node = client.query("SELECT");
+      StringBuilder sent = new StringBuilder();
+      for (int piece = random.nextInt(20); piece > 0; piece--) {
+        boolean endsRow = random.nextInt(4) == 0;
+        String text = Integer.toString(piece).repeat(1 + random.nextInt(9)) + (endsRow ? "." : "");
+        sent.append(text);
+        node.receive(
+            new LinkFrame.Data(
+                Unpooled.copiedBuffer(text, UTF_8), false, endsRow ? 7 : LinkFrame.Data.MID_ROW));
+      }
+      node.breaks();
+      elapse(TimeUnit.SECONDS.toNanos(1));
+      assertThat(client.received)
+          .as("seed %d", seed)
+          .hasToString(sent.substring(0, sent.lastIndexOf(".") + 1));
+      assertThat(lastTicket().rowsSent()).isEqualTo(!client.received.isEmpty());
+      assertThat(client.closed).isFalse();
+    }
+  }
+
+  @Test
+  void aRowThatExceedsTheProxysMemoryIsPassedOnInPieces() {
+    connectWithReceipts();
+    Client.FakeLink node = client.query("SELECT");
+    for (int i = 0; i < 8; i++) {
+      node.receive(
+          new LinkFrame.Data(
+              Unpooled.wrappedBuffer(new byte[1 << 20]), false, LinkFrame.Data.MID_ROW));
+    }
+    assertThat(client.received.length()).isEqualTo(8 << 20);
+    assertThat(memory.usedBytes()).isZero();
+    node.breaks();
+    assertThat(client.closed).isTrue();
+  }
+}
