@@ -30,6 +30,11 @@ final class Database implements AutoCloseable {
     }
   }
 
+  /** The caller has turned autocommit off. */
+  Database(Connection connection) {
+    this.connection = connection;
+  }
+
   ResultSet query(String sql, Object... parameters) throws SQLException {
     return bind(sql, parameters).executeQuery();
   }
