@@ -47,13 +47,28 @@ final class HostCampaignTest {
   void theyAlsoSurviveFreezesAndMaintenance(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
     if (Boolean.getBoolean("polarj.campaign")) {
-      check(Tool.run(line(directory, "--rounds=200")), 200);
+      check(Tool.run(line(directory, "--rounds=200", "--standby")), 200);
     } else {
       check(
           Tool.run(
               line(directory, "--rounds=4", "--faults=growth,freeze-host,restart,replace"), SLICE),
           4);
     }
+  }
+
+  @Test
+  @Tag("nightly")
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
+  void everyOutcomeIsKnownAfterBrokenLinksAndTwoFailovers(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    Tool campaign =
+        Tool.run(
+            line(directory, "--rounds=2", "--faults=break-links,kill-successor", "--standby"),
+            Stream.of(SLICE)
+                .filter(option -> !option.equals("--no-processes"))
+                .toArray(String[]::new));
+    check(campaign, 2);
+    assertThat(campaign.out()).contains("the promoted standby has");
   }
 
   private static String[] line(Path directory, String... options) {

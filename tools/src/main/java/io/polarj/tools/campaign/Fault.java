@@ -45,7 +45,11 @@ public enum Fault {
   DROP_LINK(Target.NETWORK),
   /** Some packets between the victim and the other hosts are lost, in both directions. */
   PACKET_LOSS(Target.NETWORK),
+  /** The primary's replies to the other hosts' proxies are lost, and then those links are reset. */
+  BREAK_LINKS(Target.NETWORK),
   KILL_ROLE(Target.PROCESSES),
+  /** The primary is killed, and so is the next one, during its promotion or directly after it. */
+  KILL_SUCCESSOR(Target.PROCESSES),
   /** A power failure, after which no peer sees a connection close. */
   KILL_HOST(Target.PROCESSES),
   FREEZE_ROLE(Target.PROCESSES),

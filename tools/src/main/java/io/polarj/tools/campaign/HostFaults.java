@@ -1,19 +1,30 @@
 package io.polarj.tools.campaign;
 
 import io.polarj.platform.disk.Directories;
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.proxy.LinkSockets;
+import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.tools.campaign.Round.Role;
 import io.polarj.tools.site.Site;
 import io.polarj.tools.site.SiteHost;
 import io.polarj.tools.support.Programs;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Injects one round's faults of the network and of processes into a healthy site. */
 @NullMarked
 final class HostFaults implements Testbed.Injector {
   private static final int ALL_PERCENT = 100;
+  private static final Duration LINK_FAULT_STEP = Duration.ofSeconds(1);
 
   private final Site site;
   private final Round round;
@@ -27,8 +38,9 @@ final class HostFaults implements Testbed.Injector {
     this.round = round;
     primary = site.primary(site.hosts().getFirst());
     polarCtrl = site.activePolarCtrl(primary);
+    boolean needsPrimary = round.has(Fault.BREAK_LINKS) || round.has(Fault.KILL_SUCCESSOR);
     victim =
-        switch (round.victim()) {
+        switch (needsPrimary ? Round.Victim.PRIMARY : round.victim()) {
           case PRIMARY -> primary;
           case ACTIVE_POLARCTRL -> polarCtrl;
           case REPLICA -> site.others(primary).get(round.peer());
@@ -59,7 +71,9 @@ final class HostFaults implements Testbed.Injector {
       case DROP_INCOMING -> drop(List.of(), others, ALL_PERCENT);
       case DROP_LINK -> drop(List.of(others.get(round.peer())), List.of(), ALL_PERCENT);
       case PACKET_LOSS -> drop(others, others, round.lossPercent());
+      case BREAK_LINKS -> breakLinks();
       case KILL_ROLE -> killRole();
+      case KILL_SUCCESSOR -> killSuccessor();
       case KILL_HOST -> {
         victim.lose();
         yield victim::start;
@@ -80,6 +94,35 @@ final class HostFaults implements Testbed.Injector {
     receivers.forEach(receiver -> receiver.dropFrom(victim, percent));
     senders.forEach(sender -> victim.dropFrom(sender, percent));
     return () -> site.hosts().forEach(SiteHost::receiveAll);
+  }
+
+  private ActiveFault breakLinks() {
+    int port = LinkSockets.port(ClusterIdentity.read(victim.data()).announcer());
+    others.forEach(host -> host.dropFromPort(victim, port));
+    Waits.pause(LINK_FAULT_STEP);
+    others.forEach(host -> victim.resetConnections(host, port));
+    others.forEach(SiteHost::receiveAll);
+    Waits.pause(LINK_FAULT_STEP);
+    victim.receiveAll();
+    return ActiveFault.ENDS_BY_ITSELF;
+  }
+
+  private ActiveFault killSuccessor() {
+    Map<String, ProcessHandle> nodes = new HashMap<>();
+    others.forEach(host -> nodes.put(host.node(), host.role("primary", "replica")));
+    try (TopologyConnection topology = RemoteCtrl.topology(bystanders().getFirst().data())) {
+      topology.await(_ -> true, Waits.LIMIT, "PolarCtrl did not answer");
+      process(Role.NODE).destroyForcibly();
+      TopologyView elected =
+          topology.await(
+              view ->
+                  nodes.containsKey(view.topology().appointment().node())
+                      && (round.peer() == 0 || view.servingPrimary().isPresent()),
+              Waits.LIMIT,
+              "no successor was elected");
+      Objects.requireNonNull(nodes.get(elected.topology().appointment().node())).destroyForcibly();
+    }
+    return ActiveFault.ENDS_BY_ITSELF;
   }
 
   /** The supervisor restarts a role. For the supervisor itself, this plays the service manager. */

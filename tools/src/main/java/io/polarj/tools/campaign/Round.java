@@ -68,7 +68,9 @@ public record Round(
   /** Whether the victim's proxy may stop, or be killed by its supervisor after a freeze. */
   public boolean mayEndProxy() {
     boolean oneRole = has(Fault.KILL_ROLE) || has(Fault.FREEZE_ROLE);
-    return oneRole ? role == Role.PROXY || role == Role.SUPERVISOR : hits(Fault.Target.PROCESSES);
+    return oneRole
+        ? role == Role.PROXY || role == Role.SUPERVISOR
+        : hits(Fault.Target.PROCESSES) && !has(Fault.KILL_SUCCESSOR);
   }
 
   /** A frozen process keeps its connections, so its clients' transactions may keep their locks. */

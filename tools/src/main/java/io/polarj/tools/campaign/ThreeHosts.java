@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,13 @@ public final class ThreeHosts implements Testbed {
     this.site = site;
     this.processes = processes;
     this.settings = settings;
+  }
+
+  /** Where a host is one process, killing two nodes would leave no majority. */
+  public static Set<Fault> faults(boolean processes) {
+    return FAULTS.stream()
+        .filter(fault -> processes || fault != Fault.KILL_SUCCESSOR)
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -3,9 +3,8 @@ package io.polarj.tools.history;
 import io.polarj.sql.error.SqlError;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,20 +14,25 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CounterChecker {
+  /** Errors that leave the counter unchanged, and need no excuse. */
+  private static final Set<Integer> REFUSALS =
+      Set.of(
+          SqlError.DEADLOCK.code(),
+          SqlError.DISK_FULL.code(),
+          SqlError.RECORD_FILE_FULL.code(),
+          SqlError.LOCK_WAIT_TIMEOUT.code());
+
   private final Duration primaryWait;
-  private final List<String> findings = new ArrayList<>();
+  private final Consumer<String> findings;
   private long acknowledged;
   private boolean inDoubt;
-  private boolean proxyMayEnd;
+
   private int excused;
 
   /** {@code primaryWait} is the time after which the proxy may abandon a command. */
-  CounterChecker(Duration primaryWait) {
+  CounterChecker(Duration primaryWait, Consumer<String> findings) {
+    this.findings = findings;
     this.primaryWait = primaryWait;
-  }
-
-  synchronized void proxyMayEnd(boolean may) {
-    proxyMayEnd = may;
   }
 
   /** An increment was acknowledged, and its reply had this value. */
@@ -38,15 +42,17 @@ final class CounterChecker {
   }
 
   /** {@code commits} is whether the failed statement could have committed the increment. */
-  synchronized void failed(SQLException error, boolean commits, Duration waited) {
-    if (error.getErrorCode() > 0 && error.getErrorCode() != SqlError.NET_ERROR_ON_WRITE.code()) {
+  synchronized void failed(
+      SQLException error, boolean commits, Duration waited, boolean proxyMayEnd) {
+    int code = error.getErrorCode();
+    if (REFUSALS.contains(code)) {
       return; // The next value shows whether the statement really had no effect.
     }
-    inDoubt |= commits;
+    inDoubt |= commits && (code <= 0 || code == SqlError.NET_ERROR_ON_WRITE.code());
     if (proxyMayEnd || waited.compareTo(primaryWait) >= 0) {
       excused++;
     } else {
-      findings.add("an unknown outcome after %d ms: %s".formatted(waited.toMillis(), error));
+      findings.accept("an unexcused error after %d ms: %s".formatted(waited.toMillis(), error));
     }
   }
 
@@ -61,18 +67,16 @@ final class CounterChecker {
 
   private void expect(String source, long value) {
     if (value != acknowledged) {
-      findings.add("%s has %d after %d increments".formatted(source, value, acknowledged));
+      findings.accept("%s has %d after %d increments".formatted(source, value, acknowledged));
       acknowledged = value;
     }
   }
 
-  /** Checks the stored value, and returns all findings. The client must be suspended. */
-  synchronized List<String> check(LongSupplier stored) {
-    long value = stored.getAsLong();
+  /** Checks the stored value. The client must be suspended. */
+  synchronized void check(long value) {
     if (!inDoubt || value != acknowledged + 1) {
       expect("the row", value);
     }
-    return List.copyOf(findings);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.polarj.tools.support.Commands;
 import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
   private static final List<Integer> WRITABLE_PORTS = List.of(Site.PORT, Site.PROXY_PORT);
   private static final List<Integer> READ_ONLY_PORTS = List.of(Site.PORT + 1, Site.PORT + 2);
 
-  void run() throws IOException {
+  void run(boolean standby) throws IOException, SQLException {
     long startNanos = System.nanoTime();
     Map<Long, List<Long>> lists = clients.lists().check();
     for (SiteHost host : site.hosts()) {
@@ -46,7 +47,12 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
     awaitArchive(via.data(), startNanos);
     checkSnapshot(via.data());
 
-    site.hosts().forEach(SiteHost::lose);
+    if (!standby) {
+      site.hosts().forEach(SiteHost::lose);
+    } else if (!new StandbyPromotion(site, clients.counters()).run().equals(lists)) {
+      throw new StartException(
+          "the lists of the promoted standby differ from those of the history");
+    }
     Commands.run(
         new BackupCommand(), "verify", "--from=" + archive.directory(), "--data=" + via.data());
     Path restored = site.root().resolve("restored");

@@ -11,6 +11,7 @@ import io.polarj.tools.site.Sandbox;
 import io.polarj.tools.site.Site;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class HostCampaign implements Sandbox.Scenario {
       Set<Fault> faults,
       boolean processes,
       boolean xengine,
+      boolean standby,
       int maxPauseSeconds,
       int thinkMillis,
       Map<String, String> settings) {}
@@ -70,7 +72,7 @@ final class HostCampaign implements Sandbox.Scenario {
   }
 
   private static void play(Campaign campaign, ThreeHosts hosts, Archive archive, Options options)
-      throws IOException {
+      throws IOException, SQLException {
     PauseLimit pauses = new PauseLimit(Duration.ofSeconds(options.maxPauseSeconds()));
     VolumeFiller filler = campaign.add(new VolumeFiller(hosts));
     HostClients clients =
@@ -83,7 +85,7 @@ final class HostCampaign implements Sandbox.Scenario {
             .overlapping()
             .limit(options.lastRound())
             .filter(round -> round.number() >= options.firstRound()));
-    new FinalChecks(hosts.site(), clients, filler, archive).run();
+    new FinalChecks(hosts.site(), clients, filler, archive).run(options.standby());
     pauses.check();
     System.out.printf(
         "no anomalies in %d commits; the longest pause was %d ms%n",

@@ -1,7 +1,5 @@
 package io.polarj.tools.history;
 
-import io.polarj.server.config.ClientKeys;
-import io.polarj.server.config.Settings;
 import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.campaign.Round;
 import io.polarj.tools.campaign.ThreeHosts;
@@ -13,9 +11,7 @@ import io.polarj.tools.support.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +35,7 @@ final class HostClients implements Workload {
   private final List<Client> proxyWriters = new ArrayList<>();
   private final List<Client> proxyReaders = new ArrayList<>();
   private final List<Client> probes = new ArrayList<>();
-  private final Map<SiteHost, ProxyCounter> counters = new LinkedHashMap<>();
+  private final HostCounters counters;
 
   HostClients(ThreeHosts hosts, Duration thinkTime, boolean lsm, PauseLimit pauses) {
     this.hosts = hosts;
@@ -47,15 +43,8 @@ final class HostClients implements Workload {
     Site site = hosts.site();
     password = site.rootPassword();
     lists = new ListAppendClients(port(site.hosts().getFirst(), Site.PORT), lsm);
-    for (SiteHost host : site.hosts()) {
-      Duration primaryWait = Settings.read(host.data()).get(ClientKeys.PROXY_PRIMARY_WAIT);
-      counters.put(host, new ProxyCounter(port(host, Site.PORT), host.address(), primaryWait));
-    }
-    counters.forEach((host, counter) ->
-        lists
-            .threads()
-            .start(
-                "counter on a proxy", port(host, Site.PROXY_PORT), thinkTime, counter::increments));
+    counters = new HostCounters(site);
+    counters.start(lists.threads(), thinkTime);
     for (SiteHost host : site.hosts()) {
       SqlPort proxy = port(host, Site.PROXY_PORT);
       probes.add(lists.probe(proxy, thinkTime.dividedBy(2)));
@@ -71,6 +60,10 @@ final class HostClients implements Workload {
     return new SqlPort(host.address(), port, password);
   }
 
+  HostCounters counters() {
+    return counters;
+  }
+
   ListAppendClients lists() {
     return lists;
   }
@@ -78,8 +71,10 @@ final class HostClients implements Workload {
   @Override
   public void beforeFaults(Round round) {
     lists.threads().suspend();
-    counters.forEach((host, counter) ->
-        counter.checker().proxyMayEnd(hosts.isVictim(host) && round.mayEndProxy()));
+    counters.excuse(
+        hosts.site().hosts().stream()
+            .filter(host -> hosts.isVictim(host) && round.mayEndProxy())
+            .toList());
     if (round.has(Fault.IDLE)) {
       Waits.pause(round.idle());
     } else {
@@ -117,7 +112,7 @@ final class HostClients implements Workload {
     Pause reads = longestPause(unaffected(proxyReaders));
     lists.threads().suspend();
     lists.check();
-    counters.values().forEach(ProxyCounter::check);
+    counters.check(port(hosts.bystanders().getFirst(), Site.PORT));
     for (Pause pause : List.of(writes, reads)) {
       pauses.record(round.number(), pause.length(), pause.client().toString());
     }
@@ -132,8 +127,7 @@ final class HostClients implements Workload {
   @Override
   public void finish() {
     lists.printErrors();
-    counters.forEach(
-        (host, counter) -> System.out.printf("counter of %s: %s%n", host, counter.checker()));
+    counters.print();
   }
 
   private static Pause longestPause(List<Client> clients) {

@@ -41,7 +41,7 @@ public final class HostsCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "FAULT",
       description =
-          "The faults to combine: all, or some of idle, growth, drop-outgoing, drop-incoming, drop-link, packet-loss, kill-role, kill-host, freeze-role, freeze-host, restart and replace.")
+          "The faults to combine: all, or some of idle, growth, drop-outgoing, drop-incoming, drop-link, packet-loss, break-links, kill-role, kill-successor, kill-host, freeze-role, freeze-host, restart and replace.")
   private List<String> faults = List.of("all");
 
   @Option(
@@ -57,6 +57,11 @@ public final class HostsCommand implements Callable<Integer> {
 
   @Option(names = "--xengine", description = "Keep the lists in an XENGINE table.")
   private boolean xengine;
+
+  @Option(
+      names = "--standby",
+      description = "At the end, lose all hosts under load and promote a synchronous standby.")
+  private boolean standby;
 
   @Option(
       names = "--think",
@@ -80,9 +85,10 @@ public final class HostsCommand implements Callable<Integer> {
             seed,
             firstRound,
             rounds,
-            Fault.parse(faults, ThreeHosts.FAULTS),
+            Fault.parse(faults, ThreeHosts.faults(!noProcesses)),
             !noProcesses,
             xengine,
+            standby,
             maxPauseSeconds,
             thinkMillis,
             workspace.overrides());

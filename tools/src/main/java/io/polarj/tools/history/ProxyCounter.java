@@ -1,44 +1,46 @@
 package io.polarj.tools.history;
 
-import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
 import io.polarj.tools.history.ClientThreads.Operation;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A row that one client increments through a proxy, with autocommit and in transactions in turn.
  */
 @NullMarked
-final class ProxyCounter {
-  private final SqlPort primary;
+public final class ProxyCounter {
   private final String row;
   private final CounterChecker checker;
 
   // Confined to the client's thread.
   private long connection;
   private boolean autocommit;
+  private BooleanSupplier proxyMayEnd = () -> false;
 
-  /** Creates the row. */
-  ProxyCounter(SqlPort primary, String host, Duration primaryWait) {
-    this.primary = primary;
+  /** Creates the row. {@code findings} receives each violation of P1. */
+  public ProxyCounter(
+      SqlPort primary, String host, Duration primaryWait, Consumer<String> findings) {
     row = "host = '" + host + "'";
-    checker = new CounterChecker(primaryWait);
+    checker =
+        new CounterChecker(
+            primaryWait, finding -> findings.accept("the counter of " + host + ": " + finding));
     primary.execute(
         "CREATE TABLE IF NOT EXISTS trial.counter (host VARCHAR(64) PRIMARY KEY, connection BIGINT, n BIGINT)");
     primary.execute("INSERT IGNORE INTO trial.counter VALUES ('" + host + "', 0, 0)");
   }
 
-  CounterChecker checker() {
-    return checker;
-  }
-
-  /** The row names its connection, so that a late command of an earlier one changes nothing. */
-  Operation increments(Statement statement) throws SQLException {
+  /**
+   * The row names its connection, so that a late command of an earlier one changes nothing. {@code
+   * mayEnd} tells whether a fault excuses the loss of this connection.
+   */
+  public Operation increments(Statement statement, BooleanSupplier mayEnd) throws SQLException {
+    proxyMayEnd = mayEnd;
     connection++;
     statement.execute(
         "UPDATE trial.counter SET connection = GREATEST(connection, %d) WHERE %s"
@@ -83,7 +85,8 @@ final class ProxyCounter {
     try {
       statement.execute(sql, Statement.RETURN_GENERATED_KEYS);
     } catch (SQLException e) {
-      checker.failed(e, commits, Duration.ofNanos(System.nanoTime() - start));
+      checker.failed(
+          e, commits, Duration.ofNanos(System.nanoTime() - start), proxyMayEnd.getAsBoolean());
       throw e;
     }
   }
@@ -100,11 +103,12 @@ final class ProxyCounter {
   }
 
   /** The client must be suspended. */
-  void check() {
-    List<String> findings = checker.check(() -> primary.number(select()));
-    if (!findings.isEmpty()) {
-      throw new StartException(
-          "anomalies of the counter with " + row + ":\n" + String.join("\n", findings));
-    }
+  void check(SqlPort primary) {
+    checker.check(primary.number(select()));
+  }
+
+  @Override
+  public String toString() {
+    return checker.toString();
   }
 }

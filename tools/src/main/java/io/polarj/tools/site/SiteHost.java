@@ -134,16 +134,30 @@ public final class SiteHost extends PolarjProcess {
 
   /** Silently drops this percentage of the packets that arrive from another host. */
   public void dropFrom(SiteHost sender, int percent) {
+    filter(sender, "numgen random mod 100 <= " + (percent - 1) + " drop");
+  }
+
+  /** Silently drops the packets from one TCP port of another host. */
+  public void dropFromPort(SiteHost sender, int port) {
+    filter(sender, "tcp sport " + port + " drop");
+  }
+
+  /** Answers another host's packets for a TCP port with resets. The local ends stay open. */
+  public void resetConnections(SiteHost sender, int port) {
+    filter(sender, "tcp dport " + port + " reject with tcp reset");
+  }
+
+  private void filter(SiteHost sender, String rule) {
     nft(
         """
         add table ip faults
         add chain ip faults input { type filter hook input priority 0; }
-        add rule ip faults input ip saddr %s numgen random mod 100 <= %d drop
+        add rule ip faults input ip saddr %s %s
         """
-            .formatted(sender.address(), percent - 1));
+            .formatted(sender.address(), rule));
   }
 
-  /** Ends the effect of {@link #dropFrom}. */
+  /** Removes all filters. */
   public void receiveAll() {
     nft("flush ruleset");
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @NullMarked
 final class CounterCheckerTest {
-  private final CounterChecker checker = new CounterChecker(Duration.ofSeconds(30));
+  private final List<String> found = new ArrayList<>();
+  private final CounterChecker checker = new CounterChecker(Duration.ofSeconds(30), found::add);
 
   @ParameterizedTest
   @CsvSource({
@@ -25,6 +28,7 @@ final class CounterCheckerTest {
     "-1, true, 1, true, 3, 1",
     "-1, true, 1, true, 0, 1",
     "-1, false, 1, true, 2, 1",
+    "1053, true, 1, false, 1, 1",
     "1213, true, 1, false, 1, 0",
     "1213, true, 1, false, 2, 1",
     "1053, true, 30, true, 2, 1"
@@ -32,11 +36,14 @@ final class CounterCheckerTest {
   void onlyAnExcusedCommitMayHaveEitherOutcome(
       int code, boolean commits, int seconds, boolean mayEnd, long value, int findings) {
     checker.incremented(1);
-    checker.proxyMayEnd(mayEnd);
-    checker.failed(new SQLException("failed", "HY000", code), commits, Duration.ofSeconds(seconds));
+
+    checker.failed(
+        new SQLException("failed", "HY000", code), commits, Duration.ofSeconds(seconds), mayEnd);
     checker.reconnected(value);
-    assertThat(checker.check(() -> value)).hasSize(findings);
-    assertThat(checker.check(() -> value + 1)).as("the doubt has ended").hasSize(findings + 1);
+    checker.check(value);
+    assertThat(found).hasSize(findings);
+    checker.check(value + 1);
+    assertThat(found).as("the doubt has ended").hasSize(findings + 1);
   }
 
   @ParameterizedTest
@@ -44,7 +51,7 @@ final class CounterCheckerTest {
   void aMissingLostOrDoubledIncrementIsFound(long reply) {
     checker.incremented(1);
     checker.incremented(reply);
-    assertThat(checker.check(() -> reply))
-        .containsExactly("a reply has " + reply + " after 2 increments");
+    checker.check(reply);
+    assertThat(found).containsExactly("a reply has " + reply + " after 2 increments");
   }
 }

@@ -4,7 +4,9 @@ import io.polarj.platform.random.RandomStream;
 import io.polarj.tools.history.ClientThreads;
 import io.polarj.tools.history.ClientThreads.Client;
 import io.polarj.tools.history.ListAppendClients;
+import io.polarj.tools.history.ProxyCounter;
 import io.polarj.tools.history.SqlPort;
+import io.polarj.tools.sim.os.SimProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +44,7 @@ final class Workload {
       probes.add(lists.probe(port, think));
       probes.addAll(lists.readFrom("a proxy", port, think));
     }
-    for (int id = 0; id < hosts.size(); id++) {
-      Counter counter = new Counter(hosts.get(id), id, primaryWait, random.split("counter " + id));
-      threads.start("counter", ports.get(id), think, counter::increments);
-    }
+    hosts.forEach(host -> startCounter(host, primaryWait, think));
     // Their snapshots hold purge back, which would hide its faults in every run.
     for (String engine : faults.contains(Fault.SWITCHOVER) ? ENGINES : List.<String>of()) {
       IdleTransactions clients =
@@ -60,6 +59,27 @@ final class Workload {
       threads.start("report", anyOf(ports, random), REPORT_PAUSE, ledger::reports);
       threads.start("DDL", anyOf(ports, random), DDL_PAUSE, ledger::definitions);
     }
+  }
+
+  /** A finding ends the client's thread, and with it the run. */
+  private void startCounter(Host host, Duration primaryWait, Duration think) {
+    Duration onFastClock = primaryWait.multipliedBy(9).dividedBy(10);
+    ProxyCounter counter =
+        new ProxyCounter(
+            host.proxy(),
+            host.toString(),
+            onFastClock,
+            finding -> {
+              throw new AssertionError(finding);
+            });
+    threads.start(
+        "counter",
+        host.proxy(),
+        think,
+        statement -> {
+          SimProcess proxy = host.process(Host.Role.PROXY);
+          return counter.increments(statement, () -> !proxy.alive());
+        });
   }
 
   private static SqlPort anyOf(List<SqlPort> ports, RandomStream random) {

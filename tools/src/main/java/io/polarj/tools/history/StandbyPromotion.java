@@ -1,0 +1,76 @@
+package io.polarj.tools.history;
+
+import io.polarj.platform.net.Address;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.command.StandbyCommand;
+import io.polarj.server.config.StartException;
+import io.polarj.server.standby.SiteClient;
+import io.polarj.server.standby.SiteState;
+import io.polarj.server.standby.StandbySetup;
+import io.polarj.tools.campaign.OneHost;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
+import io.polarj.tools.site.Workspace;
+import io.polarj.tools.support.Commands;
+import io.polarj.tools.support.Waits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Loses all hosts while their counters run, and promotes a synchronous standby. That must have each
+ * acknowledged increment, and its proxy must keep a connection from before the promotion.
+ */
+@NullMarked
+record StandbyPromotion(Site site, HostCounters counters) {
+  private static final Duration THINK_TIME = Duration.ofMillis(1);
+
+  /** Returns the lists of the promoted standby. */
+  Map<Long, List<Long>> run() throws IOException, SQLException {
+    Map<String, String> settings = new HashMap<>(OneHost.SETTINGS);
+    settings.put("user.root.password", site.rootPassword());
+    settings.put("standby.sync", "on");
+    Path data = Workspace.configure(site.root().resolve("standby"), settings);
+    Address source = new Address(site.hosts().getFirst().address(), Site.PORT);
+    StandbySetup setup = new StandbySetup(source, false, _ -> {});
+    SqlPort proxy = new SqlPort("127.0.0.1", Site.PROXY_PORT, site.rootPassword());
+    try (Cluster _ = new ClusterStart(data, 0, Site.PORT, false, Optional.of(setup)).run(_ -> {});
+        Connection connection = proxy.connectWithDeadline();
+        Statement statement = connection.createStatement()) {
+      awaitSynchronous(data);
+      loseAllHosts();
+      Commands.run(new StandbyCommand(), "promote", "--data=" + data);
+      counters.continueOn(statement);
+      counters.check(proxy);
+      site.log("the promoted standby has every acknowledged increment");
+      return ListAppendClients.contents(proxy);
+    }
+  }
+
+  private static void awaitSynchronous(Path data) throws IOException {
+    try (SiteClient standby = SiteClient.local(data)) {
+      standby.await(SiteState::caughtUp, Waits.LIMIT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException("interrupted while the standby was catching up", e);
+    }
+  }
+
+  private void loseAllHosts() {
+    try (ClientThreads threads = new ClientThreads()) {
+      counters.excuse(site.hosts());
+      counters.start(threads, THINK_TIME);
+      threads.awaitProgress(threads.all());
+      site.hosts().forEach(SiteHost::lose);
+    }
+  }
+}
