@@ -64,6 +64,8 @@ import org.jspecify.annotations.NullMarked;
 final class FaultyLinkNode implements AutoCloseable {
   enum Fault {
     BROKEN_LINK,
+    /** The node continues for a moment, unaware that its frames are lost. */
+    SILENT_LINK,
     CRASH,
     /** The first successor stops too, after a checkpoint that leaves the commit's redo behind. */
     CRASH_AND_RESTART
@@ -240,13 +242,21 @@ final class FaultyLinkNode implements AutoCloseable {
       if (!broken && framesBeforeFault.getAndDecrement() == 0) {
         broken = true;
         context.flush();
-        if (fault != Fault.BROKEN_LINK) {
+        if (fault == Fault.CRASH || fault == Fault.CRASH_AND_RESTART) {
           server.disconnect();
           engine.halt(false);
           recovery =
               CompletableFuture.runAsync(FaultyLinkNode.this::recover, Thread.ofPlatform()::start);
         }
-        var _ = context.close();
+        Runnable close =
+            () -> {
+              var _ = context.close();
+            };
+        if (fault == Fault.SILENT_LINK) {
+          var _ = context.executor().schedule(close, 30, TimeUnit.MILLISECONDS);
+        } else {
+          close.run();
+        }
       }
       if (broken) {
         ReferenceCountUtil.release(frame);

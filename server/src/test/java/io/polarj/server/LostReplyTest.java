@@ -102,7 +102,7 @@ final class LostReplyTest {
   void batchesCursorsAndLongDataKeepTheirConnection() throws Exception {
     loseEachFrame(
         "mysql",
-        Fault.BROKEN_LINK,
+        Fault.SILENT_LINK,
         List.of(
             LostReplyTest::severalStatements,
             LostReplyTest::severalStatementsInTransaction,
