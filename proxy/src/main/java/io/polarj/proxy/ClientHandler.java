@@ -327,7 +327,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public ClientTls tls() {
-    return EstablishedTls.of(client.pipeline());
+    return EstablishedTls.of(client.pipeline(), /* relayed= */ false);
   }
 
   @Override

@@ -64,6 +64,10 @@ final class HostMaintenanceTest implements Sandbox.Scenario {
       assertThat(site.tool(host, "ctl", "nodes").done().out()).contains("101", "201", "301");
       assertThat(site.tool(host, "sql", "-N", "-e", "SELECT @@read_only").done().out())
           .isEqualTo("0\n");
+      try (SqlSession plain = site.sql(host)) { // The relay's TLS must not pass for the client's.
+        assertThat(plain.run("SHOW STATUS LIKE 'Ssl_cipher'")).isEmpty();
+        plain.fails(1227, "STANDBY state");
+      }
       try (SqlSession sql = SqlSession.open(site.url(host, Site.PORT) + "&sslMode=trust")) {
         String large = "x".repeat(4 << 20);
         assertThat(sql.run("SELECT '" + large + "' AS large").equals(large)).isTrue();

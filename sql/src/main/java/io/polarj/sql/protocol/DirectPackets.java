@@ -141,7 +141,8 @@ final class DirectPackets implements PacketChannel {
 
   @Override
   public ClientTls tls() {
-    return EstablishedTls.of(io.channel().pipeline());
+    return EstablishedTls.of(
+        io.channel().pipeline(), io.channel().attr(MySqlServer.RELAYED_CLIENT).get() != null);
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.polarj.tools.history;
 
+import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Address;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.command.StandbyCommand;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
@@ -15,6 +17,7 @@ import io.polarj.tools.site.Workspace;
 import io.polarj.tools.support.Commands;
 import io.polarj.tools.support.Waits;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -37,10 +40,13 @@ record StandbyPromotion(Site site, HostCounters counters) {
   /** Returns the lists of the promoted standby. */
   Map<Long, List<Long>> run() throws IOException, SQLException {
     Map<String, String> settings = new HashMap<>(OneHost.SETTINGS);
+    SiteHost relay = site.others(site.primary(site.hosts().getFirst())).getFirst();
+    settings.put("security.directory", relay.data().resolve("security").toString());
     settings.put("user.root.password", site.rootPassword());
     settings.put("standby.sync", "on");
     Path data = Workspace.configure(site.root().resolve("standby"), settings);
-    Address source = new Address(site.hosts().getFirst().address(), Site.PORT);
+    Files.setPosixFilePermissions(data.resolve(Settings.FILE), PrivateFiles.FILE_MODE.value());
+    Address source = new Address(relay.address(), Site.PORT);
     StandbySetup setup = new StandbySetup(source, false, _ -> {});
     SqlPort proxy = new SqlPort("127.0.0.1", Site.PROXY_PORT, site.rootPassword());
     try (Cluster _ = new ClusterStart(data, 0, Site.PORT, false, Optional.of(setup)).run(_ -> {});

@@ -20,8 +20,17 @@ import org.jspecify.annotations.Nullable;
 public final class EstablishedTls {
   private EstablishedTls() {}
 
-  public static ClientTls of(ChannelPipeline pipeline) {
-    SslHandler handler = pipeline.get(SslHandler.class);
+  /**
+   * On a {@code relayed} channel, the outer TLS session is that of another host, not the client's.
+   */
+  public static ClientTls of(ChannelPipeline pipeline, boolean relayed) {
+    SslHandler handler =
+        pipeline.toMap().values().stream()
+            .filter(SslHandler.class::isInstance)
+            .map(SslHandler.class::cast)
+            .skip(relayed ? 1 : 0)
+            .findFirst()
+            .orElse(null);
     if (handler == null) {
       return ClientTls.NONE;
     }
