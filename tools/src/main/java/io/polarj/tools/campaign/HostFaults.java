@@ -117,7 +117,7 @@ final class HostFaults implements Testbed.Injector {
           topology.await(
               view ->
                   nodes.containsKey(view.topology().appointment().node())
-                      && (round.peer() == 0 || view.servingPrimary().isPresent()),
+                      && (round.number() % 2 == 1 || view.servingPrimary().isPresent()),
               Waits.LIMIT,
               "no successor was elected");
       Objects.requireNonNull(nodes.get(elected.topology().appointment().node())).destroyForcibly();

@@ -77,6 +77,7 @@ record StandbyPromotion(Site site, HostCounters counters) {
       counters.start(threads, THINK_TIME);
       threads.awaitProgress(threads.all());
       site.hosts().forEach(SiteHost::lose);
+      site.hosts().forEach(SiteHost::plugIn); // Otherwise a client would retransmit for minutes.
     }
   }
 }
