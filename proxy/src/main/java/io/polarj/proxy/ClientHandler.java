@@ -15,6 +15,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
+import io.polarj.proxy.routing.Drain;
 import io.polarj.proxy.routing.ProxySession;
 import io.polarj.proxy.routing.SessionIo;
 import io.polarj.sql.memory.ConnectionMemory;
@@ -152,10 +153,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   }
 
   /** The result completes when the client's connection has closed. Thread-safe. */
-  CompletableFuture<Void> drain() {
+  CompletableFuture<Void> drain(Drain plan) {
     post(() -> {
       draining = true;
-      session.drain();
+      session.drain(plan);
       throttle();
     });
     return clientClosed;
@@ -315,13 +316,18 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
+  public void afterSending(Runnable action) {
+    var _ = client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> action.run());
+  }
+
+  @Override
   public void startTls() {
     framer = framer.startTls(client.pipeline(), shared.tls());
   }
 
   @Override
   public ClientTls tls() {
-    return EstablishedTls.of(client.pipeline());
+    return EstablishedTls.of(client.pipeline(), /* relayed= */ false);
   }
 
   @Override
