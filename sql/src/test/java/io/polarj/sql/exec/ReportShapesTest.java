@@ -102,6 +102,18 @@ final class ReportShapesTest {
   }
 
   @Test
+  void theStoredRowsOfALargeCteAreJoinedOnBatches() {
+    String query =
+        "WITH v AS (SELECT cust, day FROM sale GROUP BY 1, 2) SELECT COUNT(*), COUNT(b.day)"
+            + " FROM v a LEFT JOIN v b ON b.cust = a.cust + 13 AND b.day = a.day + 7";
+    assertThat(db.query("EXPLAIN FORMAT=TREE " + query))
+        .containsSubsequence("Batch execution", "Left hash join", "Rows to batches", "Materialize");
+    String answer = db.query(query);
+    db.run("SET polarj_batch_execution = OFF");
+    assertThat(answer).isEqualTo(db.query(query));
+  }
+
+  @Test
   void aCorrelatedAggregateIsComputedOnceOnRowsToo() {
     db.run("SET polarj_batch_execution = OFF");
     long before = examined();

@@ -1,9 +1,11 @@
 package io.polarj.sql.plan.batch;
 
 import io.polarj.sql.batch.BatchNode;
+import io.polarj.sql.batch.BatchScan;
 import io.polarj.sql.batch.pipeline.BatchOperator;
 import io.polarj.sql.batch.pipeline.BatchProfile;
 import io.polarj.sql.metadata.variable.BatchMode;
+import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowWiseNode;
 import io.polarj.sql.operator.aggregate.AggregateNode;
@@ -143,7 +145,7 @@ public final class BatchChoice {
         rel instanceof Sort sort
             ? sorted(planner, sort, request, rows)
             : unsorted(planner, rel, request, rows);
-    if (batches == null || !planner.scans().any()) {
+    if (batches == null || !readsColumns(batches.node())) {
       return rows;
     }
     double lostOrder =
@@ -161,6 +163,15 @@ public final class BatchChoice {
             new Planned(
                 batches.node(), rows.rows(), Math.min(batches.cost(), rowCost), batches.ordered()),
             replaced);
+  }
+
+  /** Whether a column scan is below the operator, also beyond rows such as those of a CTE. */
+  private static boolean readsColumns(Operator operator) {
+    return switch (operator) {
+      case BatchScan _ -> true;
+      case BatchNode part -> readsColumns(part.root());
+      default -> operator.shownInputs().stream().anyMatch(BatchChoice::readsColumns);
+    };
   }
 
   /** The work of the part's subqueries, other than the omitted ones. */

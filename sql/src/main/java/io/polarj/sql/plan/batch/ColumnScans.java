@@ -35,7 +35,6 @@ final class ColumnScans {
 
   private final LevelPlanner level;
   private final KernelCompiler kernels;
-  private int built;
   private double columnCost;
 
   ColumnScans(LevelPlanner level, KernelCompiler kernels) {
@@ -69,7 +68,6 @@ final class ColumnScans {
           List<RexNode> ordered = level.keyConditionsFirst(scan, conditions, read);
           double bytes =
               rows * IntStream.of(columns).map(i -> bytes(def.columns().get(i).type())).sum();
-          built++;
           columnCost += bytes * (bytes <= cacheBytes ? CACHED_BYTE_COST : DECODED_BYTE_COST);
           return new BatchScan(
               ((ScanNode) clustered.node()).access(),
@@ -88,12 +86,7 @@ final class ColumnScans {
     };
   }
 
-  /** Whether the operators that have been built include a column scan. */
-  boolean any() {
-    return built > 0;
-  }
-
-  /** The cost that depends on which columns those operators read. */
+  /** The cost that depends on which columns the built operators read. */
   double columnCost() {
     return columnCost;
   }
