@@ -28,7 +28,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * A mounted volume: mounting, ownership and unmounting. {@link Names} handles directories, {@link
@@ -56,6 +58,7 @@ public final class PfsVolume implements FileSystem {
   private final Growth growth;
   private volatile JournalFollower follower;
   private volatile Runnable whenChanged = () -> {};
+  private volatile LongConsumer beforeRead = _ -> {};
 
   /** For a damaged volume, the reason why each affected inode is unreadable. */
   private Map<Long, String> unreadable = Map.of();
@@ -138,6 +141,11 @@ public final class PfsVolume implements FileSystem {
         new PfsVolume(io, clock, quarantineNanos, loaded.superBlock(), loaded.namespace());
     volume.own(loaded, lock);
     return volume;
+  }
+
+  /** Lets the reads of a read-only mount start its journal polls early, on these threads. */
+  public void pollEarlyOn(Executor threads) {
+    beforeRead = new EarlyPolls(this, threads)::beforeRead;
   }
 
   /** The number of reads that went straight to a disk of this host. */
@@ -526,9 +534,11 @@ public final class PfsVolume implements FileSystem {
 
   // ---- for VolumeFile
 
-  /** The last poll of a read-only mount. Read it before the metadata that it validates. */
-  JournalPoll lastPoll() {
-    return lastPoll;
+  /** Returns a read-only mount's last poll. Call it before reading the metadata it validates. */
+  JournalPoll beginRead() {
+    JournalPoll poll = lastPoll;
+    beforeRead.accept(clock.nanoTime() - poll.begunNanos());
+    return poll;
   }
 
   /**

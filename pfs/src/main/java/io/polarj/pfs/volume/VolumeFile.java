@@ -217,7 +217,7 @@ final class VolumeFile implements PolarFile {
 
   private int readFollowing(long offset, MemorySegment target) throws IOException {
     while (true) { // repeats only after a poll has found the file changed
-      PfsVolume.JournalPoll poll = volume.lastPoll();
+      PfsVolume.JournalPoll poll = volume.beginRead();
       InodeState state;
       Version version;
       int bytes;
@@ -438,7 +438,7 @@ final class VolumeFile implements PolarFile {
 
   /** Wraps the callback of a read-only mount's read, to repeat the read if it finished too late. */
   private IoCallback checked(long offset, MemorySegment target, IoCallback done) {
-    PfsVolume.JournalPoll poll = volume.lastPoll();
+    PfsVolume.JournalPoll poll = volume.beginRead();
     return error -> {
       if (error != null || volume.isTrusted(poll)) {
         done.completed(error);

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,39 @@ final class BlockQuarantineTest {
       reader.refresh();
       fails(Errno.ESTALE, () -> firstByte(file));
       fails(Errno.ESTALE, file::size);
+    }
+  }
+
+  @Test
+  void noReadOfABusyMountWaitsForAPoll() throws IOException {
+    List<Runnable> polls = new ArrayList<>();
+    reader.pollEarlyOn(polls::add);
+    try (PolarFile file = open(reader, "/a")) {
+      for (int step = 0; step < 100; step++) {
+        advance(100 * MILLI);
+        long before = readersDevice.reads();
+        assertThat(firstByte(file)).isEqualTo(1);
+        assertThat(readersDevice.reads() - before).as("step %d", step).isEqualTo(1);
+        assertThat(polls).hasSizeLessThan(2);
+        if (step % 3 == 0 && !polls.isEmpty()) {
+          polls.removeFirst().run();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aLateEarlyPollDoesNotExposeReusedBlocks() throws IOException {
+    List<Runnable> polls = new ArrayList<>();
+    reader.pollEarlyOn(polls::add);
+    try (PolarFile file = open(reader, "/a")) {
+      writer.unlink("/a");
+      advance(BlockQuarantine.TRUST_NANOS - MILLI);
+      assertThat(firstByte(file)).isEqualTo(1);
+      assertThat(polls).hasSize(1);
+      advance(QUARANTINE - BlockQuarantine.TRUST_NANOS + MILLI);
+      write(writer, "/next", 0, 43, BLOCK);
+      fails(Errno.ESTALE, () -> firstByte(file));
     }
   }
 

@@ -231,6 +231,7 @@ public final class VolumeAccess implements AutoCloseable {
         FileNews.publishChanges(mount, loop, client, volume.id());
       } else {
         mount = PfsVolume.mountReadOnly(mounted, SystemClock.INSTANCE);
+        mount.pollEarlyOn(Thread::startVirtualThread);
       }
       device.waitForStorage();
       return new VolumeAccess(
