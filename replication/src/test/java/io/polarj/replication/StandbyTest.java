@@ -255,6 +255,22 @@ class StandbyTest {
   }
 
   @Test
+  void aSuccessorWaitsForTheStandbyBeforeItTrustsARecoveredReceipt() throws Exception {
+    standby.settings = new ShippingSettings(2, standby.settings.address(), true, 1L << 30);
+    standby.follow(source);
+    standby.await(status -> status.mode() == CommitMode.SYNCHRONOUS);
+    standby.crash();
+    LogPosition before = receipts(source).position();
+    source.primary.redo().remote().abort();
+    assertThatThrownBy(() -> commitWithReceipt(1)).hasMessageContaining("synchronous standby");
+    source.startPrimary();
+    assertThatThrownBy(() -> receipts(source).find(1, 1, before, () -> true))
+        .hasMessageContaining("synchronous standby");
+    standby.follow(source);
+    assertThat(lookUp(source, 1, before)).isInstanceOf(Receipts.Receipt.class);
+  }
+
+  @Test
   void aPromotedStandbyAnswersOnlyForItsOwnHistory() throws Exception {
     LogPosition shared = receipts(source).position();
     commitWithReceipt(1);

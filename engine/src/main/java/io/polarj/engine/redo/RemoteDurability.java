@@ -23,6 +23,10 @@ public final class RemoteDurability {
   private final LongSupplier localLsn;
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
   private volatile long confirmedLsn = NOT_REQUIRED;
+
+  /** What the standbys have reported. After {@link #require}, it can be below the confirmed LSN. */
+  private volatile long storedLsn = NOT_REQUIRED;
+
   private volatile boolean aborted;
 
   public RemoteDurability(LongSupplier localLsn) {
@@ -48,6 +52,7 @@ public final class RemoteDurability {
   /** Requires confirmations from now on. Returns an LSN that covers all acknowledged commits. */
   public synchronized long require() {
     if (confirmedLsn == NOT_REQUIRED) {
+      storedLsn = 0;
       confirmedLsn = STARTING;
       confirmedLsn = localLsn.getAsLong();
     }
@@ -60,11 +65,15 @@ public final class RemoteDurability {
    */
   public void confirm(long lsn) {
     synchronized (this) {
+      if (lsn <= storedLsn) {
+        return;
+      }
+      storedLsn = lsn;
+      notifyAll();
       if (lsn <= confirmedLsn) {
         return;
       }
       confirmedLsn = lsn;
-      notifyAll();
     }
     long durable = durableLsn();
     listeners.forEach(listener -> listener.accept(durable));
@@ -83,7 +92,17 @@ public final class RemoteDurability {
 
   /** Waits for the confirmation of locally durable redo. Throws {@code StorageFailure}. */
   public void await(long lsn, BooleanSupplier cancelled) {
-    while (!await(lsn, CANCEL_CHECK_NANOS)) {
+    if (confirmedLsn() < lsn) {
+      awaitStored(lsn, cancelled);
+    }
+  }
+
+  /**
+   * Like {@link #await(long, BooleanSupplier)}, but also waits for the redo from before {@link
+   * #require}, which an earlier primary may not have shipped.
+   */
+  public void awaitStored(long lsn, BooleanSupplier cancelled) {
+    while (!block(lsn, CANCEL_CHECK_NANOS)) {
       if (aborted || cancelled.getAsBoolean()) {
         throw new EngineException.StorageFailure(
             (aborted ? "the primary stopped" : "the connection was killed")
@@ -102,7 +121,7 @@ public final class RemoteDurability {
     boolean interrupted = false;
     long start = System.nanoTime();
     long left = timeoutNanos;
-    while (confirmedLsn < lsn && !aborted && left > 0) {
+    while (storedLsn < lsn && !aborted && left > 0) {
       try {
         TimeUnit.NANOSECONDS.timedWait(this, left);
       } catch (InterruptedException e) {
@@ -113,6 +132,6 @@ public final class RemoteDurability {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
-    return confirmedLsn >= lsn;
+    return storedLsn >= lsn;
   }
 }

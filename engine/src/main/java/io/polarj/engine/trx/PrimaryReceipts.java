@@ -40,7 +40,9 @@ public final class PrimaryReceipts implements Receipts {
     }
     Lookup found = table.find(session, command, after.lsn());
     if (found instanceof Receipt) {
-      log.waitDurable(log.newestLsn(), cancelled);
+      long lsn = log.newestLsn();
+      log.waitDurable(lsn, cancelled);
+      log.remote().awaitStored(lsn, cancelled);
     }
     return found;
   }
