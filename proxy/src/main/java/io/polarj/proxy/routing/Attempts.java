@@ -53,7 +53,7 @@ final class Attempts {
    * Records the loss of the latest attempt. One primary is retried for up to {@code limitNanos}.
    */
   boolean retryAfterLoss(Backend primary, long nowNanos, long limitNanos) {
-    if (!inDoubt()) {
+    if (!inDoubt() && !sentAfter.equals(Position.NO_COMMITS)) {
       lostAfter = sentAfter;
     }
     if (primary != lostPrimary) {

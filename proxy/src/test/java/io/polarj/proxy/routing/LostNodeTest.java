@@ -108,18 +108,12 @@ final class LostNodeTest extends ScriptedCluster {
   }
 
   private static Status withReceipts(long lsn, boolean holdsNode, boolean restartable) {
+    return withTickets(new Position(lsn, 1), holdsNode, restartable);
+  }
+
+  private static Status withTickets(Position position, boolean holdsNode, boolean restartable) {
     return new Status(
-        holdsNode,
-        false,
-        true,
-        false,
-        3600,
-        1 << 20,
-        true,
-        true,
-        true,
-        restartable,
-        new Position(lsn, 1));
+        holdsNode, false, true, false, 3600, 1 << 20, true, true, true, restartable, position);
   }
 
   private void connectWithReceipts() {
@@ -145,6 +139,18 @@ final class LostNodeTest extends ScriptedCluster {
     client.running.report(Outcome.DONE, idleStatus);
     client.query("DELETE");
     assertThat(lastTicket()).isEqualTo(new Ticket(3, Position.NONE, false, false));
+  }
+
+  @Test
+  void aCommandIsInDoubtOnlyOnceItsStandbyIsPromoted() {
+    idleStatus = withTickets(Position.NO_COMMITS, false, false);
+    client = new Client();
+    client.query("DELETE");
+    idleStatus = withReceipts(30, false, false);
+    promote("b", "c");
+    assertThat(lastTicket()).isEqualTo(new Ticket(1, Position.NONE, false, false));
+    promote("c", "a");
+    assertThat(lastTicket()).isEqualTo(new Ticket(1, new Position(30, 1), false, false));
   }
 
   @Test

@@ -150,6 +150,9 @@ public sealed interface LinkFrame {
   record Position(long lsn, long timeline) implements LinkFrame {
     public static final Position NONE = of(LogPosition.NONE);
 
+    /** The receipt position of a standby, which accepts tickets but commits nothing. */
+    public static final Position NO_COMMITS = new Position(1, 0);
+
     public static Position of(LogPosition position) {
       return new Position(position.lsn(), position.timeline());
     }

@@ -224,12 +224,10 @@ final class CommandAttempt implements CommandEffects {
 
   @Override
   public void failed(SqlException error) {
-    if (error.getCause() instanceof EngineException cause) {
+    if (receipts != null && error.getCause() instanceof EngineException cause) {
       nodeFailed |=
           error.error() == SqlError.SERVER_SHUTDOWN
-              || (cause instanceof EngineException.StorageFailure
-                  && receipts != null
-                  && receipts.closing());
+              || (cause instanceof EngineException.StorageFailure && receipts.closing());
     }
   }
 

@@ -1,9 +1,11 @@
 package io.polarj.sql.protocol.proxied;
 
+import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.variable.Variables;
@@ -58,6 +60,7 @@ final class LinkConnection implements ServedConnection {
   private final LinkPackets packets;
   private CommandPhase commands;
   private boolean reportsInTransaction;
+  private boolean standbyTickets;
   private volatile boolean draining;
   private volatile boolean executing;
 
@@ -105,7 +108,10 @@ final class LinkConnection implements ServedConnection {
   boolean mustLeave() {
     return draining
         && (!placement.holdsNode()
-            || (restart.requested() && reportsInTransaction && placement.rollbackReleasesNode()));
+            || (restart.requested()
+                && reportsInTransaction
+                && !standbyTickets
+                && placement.rollbackReleasesNode()));
   }
 
   void shutDown() {
@@ -285,7 +291,7 @@ final class LinkConnection implements ServedConnection {
       state.checkpoint(placement.offloaded() || ranAside);
     } else if (placement.offloaded()) {
       state.checkpoint(false); // The next command may run aside.
-    } else if (receipts().isPresent()) {
+    } else if (receipts().isPresent() || takesTicketsAsStandby()) {
       reportsInTransaction = true;
       state.checkpointCommitted();
     }
@@ -334,7 +340,21 @@ final class LinkConnection implements ServedConnection {
   private LinkFrame.Position receiptPosition() {
     return receipts()
         .map(it -> LinkFrame.Position.of(it.position()))
-        .orElse(LinkFrame.Position.NONE);
+        .orElseGet(() ->
+            takesTicketsAsStandby() ? LinkFrame.Position.NO_COMMITS : LinkFrame.Position.NONE);
+  }
+
+  /** The level is in a page, which a standby cannot read while its replica restarts. */
+  private boolean takesTicketsAsStandby() {
+    Engine engine = server.services().engine();
+    if (!standbyTickets && open.sessionKey() != 0 && !placement.offloaded() && engine.readOnly()) {
+      try {
+        standbyTickets = engine.formatLevel().atLeast(FormatLevel.V0_6);
+      } catch (EngineException e) {
+        LOG.debug("connection {} takes no tickets yet", session.connectionId(), e);
+      }
+    }
+    return standbyTickets;
   }
 
   /** The proxy has moved on, so it has the previous command's reply. */
