@@ -87,29 +87,55 @@ public final class SessionParts {
     }
   }
 
-  private record Context(Session session) implements Part {
+  private static final class Context implements Part {
+    /** All that the entry is encoded from, so that equal values need no new encoding. */
+    private record Values(
+        String user,
+        String schema,
+        VariableValues next,
+        AccountName account,
+        List<AccountName> roles) {}
+
+    private final Session session;
+    private Values polled;
+
+    Context(Session session) {
+      this.session = session;
+    }
+
+    private Values current() {
+      Privileges privileges = session.security().loadedPrivileges();
+      return new Values(
+          session.security().user(),
+          session.currentSchema(),
+          session.transactions().nextCharacteristics(),
+          privileges.account(),
+          privileges.activeRoles());
+    }
+
     @Override
     public boolean poll() {
-      return true;
+      Values before = polled;
+      polled = current();
+      return !polled.equals(before);
     }
 
     @Override
     public byte[] encode(String name) {
-      StateWriter out =
-          new StateWriter().text(session.security().user()).text(session.currentSchema());
-      VariableValues next = session.transactions().nextCharacteristics();
-      out.flag(next != null);
-      if (next != null) {
-        out.variables(next, CHARACTERISTICS);
+      Values values = current();
+      StateWriter out = new StateWriter().text(values.user()).text(values.schema());
+      out.flag(values.next() != null);
+      if (values.next() != null) {
+        out.variables(values.next(), CHARACTERISTICS);
       }
-      Privileges privileges = session.security().loadedPrivileges();
-      out.text(privileges.account().user()).text(privileges.account().host());
-      privileges.activeRoles().forEach(role -> out.text(role.user()).text(role.host()));
+      out.text(values.account().user()).text(values.account().host());
+      values.roles().forEach(role -> out.text(role.user()).text(role.host()));
       return out.toBytes();
     }
 
     @Override
     public void restore(String name, byte[] value) {
+      polled = null;
       StateReader in = new StateReader(value);
       session.security().user(in.text());
       session.database().restore(in.text());
