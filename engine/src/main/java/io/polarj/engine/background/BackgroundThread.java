@@ -2,6 +2,7 @@ package io.polarj.engine.background;
 
 import io.polarj.platform.loop.Uninterruptible;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,7 @@ public final class BackgroundThread implements AutoCloseable {
   private volatile String error;
 
   // Confined to the thread.
+  private long firstPauseNanos;
   private long retryNanos = MIN_RETRY_NANOS;
   private long loggedNanos = System.nanoTime() - LOG_INTERVAL_NANOS;
   private boolean logged;
@@ -51,6 +53,12 @@ public final class BackgroundThread implements AutoCloseable {
   }
 
   public void start() {
+    startAfter(Duration.ZERO);
+  }
+
+  /** Begins with a pause, which a wake-up ends like any other. */
+  public void startAfter(Duration delay) {
+    firstPauseNanos = delay.toNanos();
     thread.start();
   }
 
@@ -76,6 +84,7 @@ public final class BackgroundThread implements AutoCloseable {
 
   private void run() {
     try {
+      pause(firstPauseNanos);
       for (long pause; !stopping() && (pause = attempt()) != FINISHED; ) {
         pause(pause);
       }

@@ -72,6 +72,11 @@ public final class Flusher implements AutoCloseable {
     return pace.recoveryPauseNanos(newest - lsn, newest - pausedAtLsn);
   }
 
+  /** Whether a page that was dirtied at this LSN must be written at full speed. */
+  public boolean overdue(long lsn) {
+    return lsn < pace.overdueBelow(log.newestLsn());
+  }
+
   /** Begins flushing now instead of at the next tick. */
   public void hurry() {
     thread.wake();

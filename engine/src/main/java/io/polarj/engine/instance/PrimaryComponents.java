@@ -45,6 +45,7 @@ import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.clock.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -121,7 +122,7 @@ final class PrimaryComponents {
       recovered.checkpoint(kernel.redo().checkpoint());
       PrimaryComponents components =
           new PrimaryComponents(storage, config, held, kernel, hooks, recovered, clock);
-      components.start();
+      components.start(warm.headStart());
       return components;
     } catch (RuntimeException e) {
       kernel.abandon();
@@ -215,8 +216,8 @@ final class PrimaryComponents {
     hooks.transactions = transactions;
   }
 
-  private void start() {
-    kernel.start();
+  private void start(Duration headStart) {
+    kernel.start(headStart);
     SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
     ForkMarker.consume(fileSystem, binlog::start);
     catalog.view().byId().values().stream()
@@ -228,7 +229,7 @@ final class PrimaryComponents {
     });
     rollbacks.start();
     suspended.start();
-    purge.start();
+    purge.startAfter(headStart);
     flashback.start();
     lsm.start();
     maintenance.start(catalog.view(), transactions.rowLocks());

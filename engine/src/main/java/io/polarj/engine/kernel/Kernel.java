@@ -40,6 +40,7 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -267,7 +268,12 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
    * Pages can be used before.
    */
   public void start() {
-    recovery.start();
+    start(Duration.ZERO);
+  }
+
+  /** Like {@link #start()}, but background recovery may begin after a delay. */
+  public void start(Duration recoveryDelay) {
+    recovery.startAfter(recoveryDelay);
     checkpointer.start();
     spaceMaintenance.start();
   }

@@ -8,6 +8,7 @@ import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.redo.LogWriter;
 import io.polarj.platform.progress.Progress;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -68,8 +69,9 @@ final class PageRecovery {
     this.thread = log.threads().retrying("page-recovery", () -> recover(recoveredLsn));
   }
 
-  void start() {
-    thread.start();
+  /** Overdue pages would throttle the writers, so they do not wait. */
+  void startAfter(Duration delay) {
+    thread.startAfter(flusher.overdue(pending.oldestLsn()) ? Duration.ZERO : delay);
   }
 
   private long recover(long endLsn) {

@@ -3,6 +3,7 @@ package io.polarj.engine.trx;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,8 +55,8 @@ public final class Purge implements AutoCloseable {
     this.thread = threads.retrying("purge", this::step);
   }
 
-  public void start() {
-    thread.start();
+  public void startAfter(Duration delay) {
+    thread.startAfter(delay);
   }
 
   public PurgeHorizon horizon() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +53,28 @@ final class BackgroundThreadTest {
     CompletableFuture<Throwable> lateListener = new CompletableFuture<>();
     node.onFailure(lateListener::complete);
     assertThat(lateListener).isCompletedWithValue(cause);
+  }
+
+  @Test
+  void aDelayedThreadTakesNoStepUntilItIsWoken() {
+    AtomicInteger steps = new AtomicInteger();
+    BackgroundThread thread =
+        node.retrying(
+            "delayed",
+            () -> {
+              steps.incrementAndGet();
+              return BackgroundThread.FINISHED;
+            });
+    thread.startAfter(Duration.ofDays(1));
+    await()
+        .atMost(1, MINUTES)
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .anyMatch(each -> LockSupport.getBlocker(each) == thread));
+    assertThat(steps).hasValue(0);
+    thread.wake();
+    thread.join();
+    assertThat(steps).hasValue(1);
   }
 
   @Test

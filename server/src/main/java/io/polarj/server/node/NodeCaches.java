@@ -3,6 +3,7 @@ package io.polarj.server.node;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.SharedHotPages;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.sql.metadata.variable.CacheVariables;
@@ -52,6 +53,7 @@ final class NodeCaches implements AutoCloseable {
   // Confined to the warmer once it has started.
   private final SharedHotPages sharedList = new SharedHotPages();
   private WeakReference<@Nullable Engine> warmed = new WeakReference<>(null);
+  private long deferredMillis;
 
   /** {@code engines} lists a promoted node's primary before its replica. */
   NodeCaches(GlobalVariables globals, Path ownFile, Supplier<List<Serving>> engines) {
@@ -107,6 +109,11 @@ final class NodeCaches implements AutoCloseable {
     if (warmed.refersTo(serving.engine())) {
       return;
     }
+    if (!serving.engine().readOnly() && deferredMillis < WarmStart.HEAD_START.toMillis()) {
+      deferredMillis += POLL_MILLIS;
+      return;
+    }
+    deferredMillis = 0;
     warmed = new WeakReference<>(serving.engine());
     resizeStep(); // Preloading ends when the pool is full.
     try {
