@@ -228,6 +228,11 @@ public final class ListAppendClients implements AutoCloseable {
     return lists;
   }
 
+  /** Exempts the finished reads that began after that time from the next check. */
+  public void forgetReadsSince(long nanos) {
+    history.reads().removeIf(read -> read.startNanos() - nanos >= 0);
+  }
+
   long durableLsn() {
     return primary.number("SHOW GLOBAL STATUS LIKE 'Polarj_durable_lsn'");
   }

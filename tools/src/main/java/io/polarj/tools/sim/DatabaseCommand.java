@@ -1,6 +1,7 @@
 package io.polarj.tools.sim;
 
 import io.polarj.tools.sim.cluster.Fault;
+import io.polarj.tools.sim.cluster.Layout;
 import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
@@ -52,6 +53,12 @@ public final class DatabaseCommand {
     private List<Fault> faults = new ArrayList<>();
 
     @Option(
+        names = "--layout",
+        paramLabel = "NAME",
+        description = "The databases to run, from: ${COMPLETION-CANDIDATES}.")
+    private Layout layout = Layout.SINGLE;
+
+    @Option(
         names = "--mutant",
         paramLabel = "NAME",
         description = "A bug to inject, from: ${COMPLETION-CANDIDATES}.")
@@ -71,7 +78,7 @@ public final class DatabaseCommand {
     }
 
     Plan plan(int offset) {
-      return new Plan(seed + offset, rounds, faults, mutant);
+      return new Plan(seed + offset, rounds, faults, layout, mutant);
     }
   }
 

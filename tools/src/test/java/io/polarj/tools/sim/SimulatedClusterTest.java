@@ -3,6 +3,7 @@ package io.polarj.tools.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.tools.sim.cluster.Fault;
+import io.polarj.tools.sim.cluster.Layout;
 import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
@@ -48,7 +49,7 @@ class SimulatedClusterTest {
   }
 
   private static Plan plan(long seed, int rounds, Fault... faults) {
-    return new Plan(seed, rounds, List.of(faults), Mutant.NONE);
+    return new Plan(seed, rounds, List.of(faults), Layout.SINGLE, Mutant.NONE);
   }
 
   private static Verdict run(Class<?> program, Plan plan) throws Exception {
@@ -106,6 +107,14 @@ class SimulatedClusterTest {
     assertThat(run(Simulation.class, plan(seed, 250)).figure("failovers")).isPositive();
   }
 
+  @ParameterizedTest
+  @CsvSource({"STANDBY, 1", "STANDBY, 2", "STANDBY, 3", "TWO_INSTANCES, 1"})
+  @Tag("nightly")
+  void twoDatabasesSurviveAllFaults(Layout layout, long seed) throws Exception {
+    Plan plan = new Plan(seed, 20, List.of(), layout, Mutant.NONE);
+    assertThat(run(Simulation.class, plan).figure("rounds")).isEqualTo(20);
+  }
+
   @Test
   @Tag("nightly")
   void switchoversCarryEveryIdleTransaction() throws Exception {
@@ -114,23 +123,25 @@ class SimulatedClusterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "NO_DURABILITY_WAIT, DROP_OUTGOING, 3",
-    "NO_LEASE_WAIT, ISOLATE_NODE, 10",
-    "NO_LEASE_CHECK, DROP_INCOMING, 8",
-    "NO_FLUSH_BOUND, ISOLATE_NODE, 3",
-    "EARLY_PURGE, DROP_LINK, 3",
-    "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4",
-    "NO_CARRIED_LOCKS, SWITCHOVER, 4"
+    "NO_DURABILITY_WAIT, DROP_OUTGOING, 3, SINGLE",
+    "NO_LEASE_WAIT, ISOLATE_NODE, 10, SINGLE",
+    "NO_LEASE_CHECK, DROP_INCOMING, 8, SINGLE",
+    "NO_FLUSH_BOUND, ISOLATE_NODE, 3, SINGLE",
+    "EARLY_PURGE, DROP_LINK, 3, SINGLE",
+    "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4, SINGLE",
+    "NO_CARRIED_LOCKS, SWITCHOVER, 4, SINGLE",
+    "NO_STANDBY_WAIT, KILL_NODE, 1, STANDBY",
+    "UNSHIPPED_RECEIPT, KILL_NODE, 1, STANDBY"
   })
   @Tag("nightly")
-  void oneOfFiveSeedsDetectsAMutantAndRepeatsItsFailure(Mutant mutant, Fault fault, int rounds)
-      throws Exception {
+  void oneOfFiveSeedsDetectsAMutantAndRepeatsItsFailure(
+      Mutant mutant, Fault fault, int rounds, Layout layout) throws Exception {
     for (long seed = 1; seed <= 5; seed++) {
-      Plan plan = new Plan(seed, rounds, List.of(fault), mutant);
+      Plan plan = new Plan(seed, rounds, List.of(fault), layout, mutant);
       Verdict verdict = jvms.run(Simulation.class, plan, false, _ -> {});
       if (!verdict.passed()) {
         assertThat(jvms.run(Simulation.class, plan, false, _ -> {})).isEqualTo(verdict);
-        run(Simulation.class, plan(seed, rounds, fault)); // Without the mutant, it passes.
+        run(Simulation.class, new Plan(seed, rounds, List.of(fault), layout, Mutant.NONE));
         return;
       }
     }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +32,16 @@ final class ClientSocket extends Socket {
 
   private final Tcp tcp;
   private final SimProcess process;
+  private final UnaryOperator<String> resolver;
   private final Inbox inbox = new Inbox();
   private ByteArrayInputStream unread = new ByteArrayInputStream(new byte[0]);
   private @Nullable SimSocket socket;
   private int timeoutMillis;
 
-  ClientSocket(Tcp tcp, SimProcess process) throws SocketException {
+  ClientSocket(Tcp tcp, SimProcess process, UnaryOperator<String> resolver) throws SocketException {
     super((SocketImpl) null);
     this.tcp = tcp;
+    this.resolver = resolver;
     this.process = process;
   }
 
@@ -46,7 +49,11 @@ final class ClientSocket extends Socket {
   public void connect(SocketAddress endpoint, int timeout) {
     InetSocketAddress peer = (InetSocketAddress) endpoint;
     socket =
-        tcp.connect(process, new Address(peer.getHostString(), peer.getPort()), OPTIONS, inbox);
+        tcp.connect(
+            process,
+            new Address(resolver.apply(peer.getHostString()), peer.getPort()),
+            OPTIONS,
+            inbox);
   }
 
   @Override

@@ -64,15 +64,12 @@ public enum Fault {
             .filter(other -> other != machine)
             .toList();
     switch (this) {
-      case KILL_NODE -> {
-        victim.process(Role.NODE).kill();
-        cluster.reportExit(victim);
-      }
-      case KILL_CHUNKSERVER -> victim.process(Role.CHUNKSERVER).kill();
+      case KILL_NODE -> cluster.killNode(victim);
+      case KILL_CHUNKSERVER -> victim.storage().killChunkServer();
       case KILL_PROXY -> victim.process(Role.PROXY).kill();
       case KILL_POLARCTRL -> cluster.ctrlMachine().processes().forEach(SimProcess::kill);
-      case POWER_LOSS -> victim.cutPower();
-      case POWER_LOSS_EVERYWHERE -> cluster.hosts().forEach(Host::cutPower);
+      case POWER_LOSS -> victim.storage().cutPower();
+      case POWER_LOSS_EVERYWHERE -> cluster.pool().hosts().forEach(StorageHost::cutPower);
       case FREEZE_NODE -> victim.process(Role.NODE).freeze(duration);
       case FREEZE_HOST -> machine.processes().forEach(process -> process.freeze(duration));
       case SWITCHOVER -> cluster.requestSwitchover();
@@ -93,7 +90,7 @@ public enum Fault {
       }
       case ISOLATE_NODE -> {
         int ctrl = cluster.identity().polarCtrl().port();
-        int nodes = cluster.identity().announcer().port();
+        int nodes = cluster.identity().databaseNode(0).port();
         others.forEach(to -> cluster.tcp().lose(machine, to, p -> p == ctrl || p == nodes, 1));
       }
       case BREAK_LINKS ->
@@ -109,13 +106,13 @@ public enum Fault {
       }
       case SLOW_DISK -> {
         Duration latency = Duration.ofMillis(5L << random.nextInt(8));
-        victim.disk().latency(latency);
+        victim.storage().disk().latency(latency);
         return latency.toMillis() + " ms";
       }
       case FULL_DISK -> {
         List<Host> full =
             cluster.hosts().stream().filter(host -> host == victim || random.chance(0.5)).toList();
-        full.forEach(host -> host.disk().full(true));
+        full.forEach(host -> host.storage().disk().full(true));
         return full.toString();
       }
       case CLOCK_JUMP -> {
@@ -130,7 +127,7 @@ public enum Fault {
 
   private static void loseReplies(
       Cluster cluster, Machine from, List<Machine> others, Duration wait) {
-    int links = LinkSockets.port(cluster.identity().announcer());
+    int links = LinkSockets.port(cluster.identity().databaseNode(0));
     others.forEach(to -> cluster.tcp().lose(from, to, port -> port == links, 1));
     Waits.pause(wait);
   }

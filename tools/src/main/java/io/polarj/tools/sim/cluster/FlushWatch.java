@@ -10,7 +10,6 @@ import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.replica.ReplicaLink;
 import io.polarj.replication.replica.ReplicaNode;
 import io.polarj.tools.sim.hooks.Hooks;
-import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimOs;
 import io.polarj.tools.sim.os.SimProcess;
 import io.polarj.tools.sim.rewrite.Redirect;
@@ -18,6 +17,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,9 +45,14 @@ public final class FlushWatch {
     }
   }
 
-  private static final Map<Machine, Replica> REPLICAS = new LinkedHashMap<>();
+  private static final Map<Host, Replica> REPLICAS = new LinkedHashMap<>();
+  private static final Map<Long, Host> HOSTS_BY_PID = new LinkedHashMap<>();
 
   private FlushWatch() {}
+
+  static void watch(SimProcess node, Host host) {
+    HOSTS_BY_PID.put(node.pid(), host);
+  }
 
   public static ReplicaNode start(
       DatabaseStorage storage,
@@ -60,7 +65,8 @@ public final class FlushWatch {
     ReplicaNode node =
         ReplicaNode.start(storage, network, loop, primary, identity, config, settings);
     SimProcess process = ((SimOs) Hooks.os()).process();
-    REPLICAS.put(process.machine(), new Replica(process, node));
+    REPLICAS.put(
+        Objects.requireNonNull(HOSTS_BY_PID.get(process.pid())), new Replica(process, node));
     return node;
   }
 
@@ -68,8 +74,11 @@ public final class FlushWatch {
   public static void seal(MemorySegment page) {
     PageBytes.seal(page);
     long lsn = PageBytes.lsn(page);
-    for (Replica replica : REPLICAS.values()) {
-      replica.process().loop().execute(() -> replica.requireApplied(lsn));
-    }
+    Host writer = HOSTS_BY_PID.get(((SimOs) Hooks.os()).process().pid());
+    List.copyOf(REPLICAS.entrySet()).stream()
+        .filter(each ->
+            writer != null && each.getKey().cluster().instanceId() == writer.cluster().instanceId())
+        .map(Map.Entry::getValue)
+        .forEach(replica -> replica.process().loop().execute(() -> replica.requireApplied(lsn)));
   }
 }

@@ -26,8 +26,14 @@ public enum Mutant {
   /** A checkpoint lists no receipts (P1). */
   NO_CHECKPOINT_RECEIPTS,
   /** A transaction resumes after a switchover without its explicit row locks (P3). */
-  NO_CARRIED_LOCKS;
+  NO_CARRIED_LOCKS,
+  /** A commit is acknowledged before the synchronous standby has it. */
+  NO_STANDBY_WAIT,
+  /** A successor answers from a receipt that the synchronous standby lacks (P1). */
+  UNSHIPPED_RECEIPT;
 
+  private static final String RECEIPTS = "io/polarj/engine/trx/PrimaryReceipts";
+  private static final String REMOTE = "io/polarj/engine/redo/RemoteDurability";
   private static final String REPLICATION = "io/polarj/replication/primary/PrimaryReplication";
 
   List<Redirect> redirects() {
@@ -57,6 +63,12 @@ public enum Mutant {
           List.of(
               Redirect.omit("io/polarj/engine/trx/StoredLocks", "restore")
                   .in("io/polarj/engine/trx/SuspendedTransactions"));
+      case NO_STANDBY_WAIT ->
+          List.of(Redirect.omit(REMOTE, "await").in("io/polarj/engine/kernel/RedoLog"));
+      case UNSHIPPED_RECEIPT ->
+          List.of(
+              Redirect.omit("io/polarj/engine/kernel/RedoLog", "waitDurable").in(RECEIPTS),
+              Redirect.omit(REMOTE, "awaitStored").in(RECEIPTS));
       case EARLY_PURGE ->
           List.of(
               Redirect.omit("io/polarj/engine/trx/PurgeHorizon", "addRemoteHold").in(REPLICATION));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param faults empty for all, with a bias towards failovers
  */
 @NullMarked
-public record Plan(long seed, int rounds, List<Fault> faults, Mutant mutant) {
+public record Plan(long seed, int rounds, List<Fault> faults, Layout layout, Mutant mutant) {
   /** Reads the result of {@link #encode}. */
   public static Plan decode(String text) {
     String[] parts = text.split(":", -1);
@@ -23,12 +23,13 @@ public record Plan(long seed, int rounds, List<Fault> faults, Mutant mutant) {
             .filter(s -> !s.isEmpty())
             .map(Fault::valueOf)
             .toList(),
-        Mutant.valueOf(parts[3]));
+        Layout.valueOf(parts[3]),
+        Mutant.valueOf(parts[4]));
   }
 
   public String encode() {
     String names = faults.stream().map(Fault::name).collect(Collectors.joining(","));
-    return seed + ":" + rounds + ":" + names + ":" + mutant.name();
+    return seed + ":" + rounds + ":" + names + ":" + layout.name() + ":" + mutant.name();
   }
 
   /** The options of {@code polarj sim database replay} for this run. */
@@ -36,6 +37,7 @@ public record Plan(long seed, int rounds, List<Fault> faults, Mutant mutant) {
     String names = faults.stream().map(Fault::toString).collect(Collectors.joining(","));
     return "--seed %d --rounds %d".formatted(seed, rounds)
         + (faults.isEmpty() ? "" : " --faults " + names)
+        + (layout == Layout.SINGLE ? "" : " --layout " + layout)
         + (mutant == Mutant.NONE ? "" : " --mutant " + mutant);
   }
 

@@ -5,14 +5,12 @@ import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.server.cluster.OfflineEngine;
-import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.VolumeCheck;
 import io.polarj.server.setup.InitCommand;
 import io.polarj.tools.history.ClientThreads.Client;
-import io.polarj.tools.history.SqlPort;
 import io.polarj.tools.sim.os.SimOs;
 import io.polarj.tools.sim.os.Tcp;
 import io.polarj.tools.support.Waits;
@@ -20,12 +18,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,24 +55,28 @@ public final class Scenario {
   private final Plan plan;
   private final RandomStream random;
   private final Settings settings;
-  private final Cluster cluster;
+  private final SimOs os;
+  private final Pool pool;
+  private final List<Cluster> clusters = new ArrayList<>();
+  private final List<Workload> workloads = new ArrayList<>();
   private int round;
-  private int carried;
   private Duration partitionPause = Duration.ZERO;
 
   Scenario(SimOs os, Tcp tcp, Plan plan) {
+    this.os = os;
     this.plan = plan;
     RandomStream root = new RandomStream(plan.seed());
     random = root.split("faults");
     settings = settings(root.split("settings"));
-    cluster = new Cluster(os, tcp, settings, root.split("cluster"));
-    Substitutes.connectTo(cluster);
+    pool = new Pool(os, tcp, 1, "", settings, root.split("cluster"));
+    Substitutes.connectTo(tcp);
   }
 
   /** Small pools and logs make evictions, checkpoints and recycling frequent. */
   private static Settings settings(RandomStream random) {
     Map<String, String> chosen = new TreeMap<>();
     chosen.put("failover.timeout", InitCommand.FAILOVER_TIMEOUT);
+    chosen.put("standby.sync", "on");
     chosen.put("volume.size", "512M");
     chosen.put("chunk.size", "256M");
     chosen.put("disk.wal.size", "8M");
@@ -88,59 +92,87 @@ public final class Scenario {
   }
 
   void run() {
-    cluster.create();
-    require(await(RECOVERY_LIMIT, cluster::isWhole), "the cluster did not start: " + cluster);
-    Workload workload =
-        new Workload(
-            cluster.hosts(),
-            settings.get(ClientKeys.PROXY_PRIMARY_WAIT),
-            plan.faultsOrAll(),
-            random.split("workload"));
-    while (round < plan.rounds()) {
-      round++;
-      round(workload);
-      if (round % ROUNDS_PER_CHECK == 0 && round < plan.rounds()) {
-        awaitService(workload.all());
-        workload.suspendAndCheck();
-        workload.resume();
+    pool.create();
+    start(new Cluster(pool, UnaryOperator.identity(), random.split("default instance")));
+    switch (plan.layout()) {
+      case SINGLE -> {}
+      case TWO_INSTANCES -> start(new SecondInstance(pool).create(random.split("second instance")));
+      case STANDBY -> {
+        Standby standby = new Standby(os, workloads.getFirst(), random.split("standby"));
+        clusters.add(standby.cluster());
+        playUpTo(plan.rounds() / 2);
+        standby.takeOver();
+        checkAndResume(workloads.getFirst());
       }
     }
-    awaitService(workload.all());
+    playUpTo(plan.rounds());
+    workloads.forEach(this::check);
+    workloads.forEach(workload -> checkStoredData(workload.cluster()));
+  }
+
+  private void start(Cluster cluster) {
+    clusters.add(cluster);
+    cluster.start();
+    require(await(RECOVERY_LIMIT, cluster::isWhole), "the cluster did not start: " + cluster);
+    workloads.add(new Workload(cluster, plan, random.split("workload " + workloads.size())));
+  }
+
+  private void playUpTo(int lastRound) {
+    while (round < lastRound) {
+      round++;
+      round(workloads.get(round % workloads.size()));
+      if (round % ROUNDS_PER_CHECK == 0 && round < lastRound) {
+        workloads.forEach(this::checkAndResume);
+      }
+    }
+  }
+
+  private void checkAndResume(Workload workload) {
+    check(workload);
+    workload.resume();
+  }
+
+  private void check(Workload workload) {
+    awaitService(workload.cluster(), workload.all());
     workload.suspendAndCheck();
     LOG.info("{} appends; client errors: {}", workload.commits(), workload.errors());
-    carried = workload.carriedTransactions();
-    checkStoredData();
   }
 
   String figures() {
     return "rounds=%d failovers=%d carried=%d torn=%d partition-pause=%dms"
         .formatted(
             round,
-            cluster.failovers(),
-            carried,
-            cluster.hosts().stream().mapToLong(host -> host.disk().tornSectors()).sum(),
+            clusters.stream().mapToInt(Cluster::failovers).sum(),
+            workloads.stream().mapToInt(Workload::carriedTransactions).sum(),
+            clusters.stream()
+                .flatMap(each -> each.pool().hosts().stream())
+                .distinct()
+                .mapToLong(host -> host.disk().tornSectors())
+                .sum(),
             partitionPause.toMillis());
   }
 
   /** In one round of three, further faults hit the failover or the recovery from the first. */
   private void round(Workload workload) {
     LOG.info("round {}", round);
+    Cluster cluster = workload.cluster();
     pause(Duration.ofMillis(500), 4);
     workload.burst(random);
     pause(Duration.ofMillis(10), 4);
     workload.probes().forEach(client -> client.progress().restart(System.nanoTime()));
     int failovers = cluster.failovers();
-    Host victim = random.chance(0.8) ? cluster.primary().orElseGet(this::anyHost) : anyHost();
+    Host victim =
+        random.chance(0.8) ? cluster.primary().orElseGet(() -> anyHost(cluster)) : anyHost(cluster);
     Fault first = anyFault();
     Duration duration = durationOf(first);
-    inject(first, victim, duration);
+    inject(cluster, first, victim, duration);
     boolean alone = true;
     for (; random.chance(0.3); alone = false) {
       pause(Duration.ofSeconds(3), 10);
       if (random.chance(0.3)) {
         repair();
       }
-      inject(anyFault(), anyHost(), upTo(duration));
+      inject(cluster, anyFault(), anyHost(cluster), upTo(duration));
     }
     if (first.isOneWayPartition()) {
       Waits.pause(duration);
@@ -150,7 +182,7 @@ public final class Scenario {
     List<Client> bystanders =
         alone && first.isOneWayPartition() ? bystanders(workload, first, victim) : List.of();
     repair();
-    awaitService(workload.probes());
+    workloads.forEach(each -> awaitService(each.cluster(), each.probes()));
     bystanders.forEach(this::recordPause);
   }
 
@@ -166,17 +198,17 @@ public final class Scenario {
     return upTo(Duration.ofSeconds(brief ? 1 : random.chance(0.3) ? 15 : 6));
   }
 
-  private void inject(Fault fault, Host victim, Duration duration) {
+  private void inject(Cluster cluster, Fault fault, Host victim, Duration duration) {
     String details = fault.inject(cluster, victim, duration, random);
     LOG.info("FAULT {} on {} for up to {} ms {}", fault, victim, duration.toMillis(), details);
   }
 
   private void repair() {
     LOG.info("REPAIR");
-    cluster.repair();
+    workloads.forEach(workload -> workload.cluster().repair());
   }
 
-  private void awaitService(List<Client> clients) {
+  private void awaitService(Cluster cluster, List<Client> clients) {
     long since = System.nanoTime();
     BooleanSupplier served = () -> cluster.isWhole() && stalled(clients, since).isEmpty();
     if (!await(RECOVERY_LIMIT, served)) {
@@ -192,15 +224,17 @@ public final class Scenario {
 
   /** The proxies at the ends of a partition may have no way to the primary while it lasts. */
   private List<Client> bystanders(Workload workload, Fault partition, Host victim) {
-    List<SqlPort> proxies =
+    Cluster cluster = workload.cluster();
+    List<Host> hosts =
         cluster.hosts().stream()
             .filter(host -> host != victim)
             .filter(host ->
                 partition != Fault.DROP_LINK
                     || cluster.tcp().isIntact(host.machine(), victim.machine()))
-            .map(Host::proxy)
             .toList();
-    return workload.probes().stream().filter(client -> proxies.contains(client.port())).toList();
+    return workload.probes().stream()
+        .filter(client -> hosts.contains(workload.hostOf(client.port())))
+        .toList();
   }
 
   private void recordPause(Client client) {
@@ -213,7 +247,7 @@ public final class Scenario {
   }
 
   /** Kills the nodes, and runs the checks of {@code polarj check}, which include a recovery. */
-  private void checkStoredData() {
+  private void checkStoredData(Cluster cluster) {
     cluster.hosts().forEach(host -> host.process(Host.Role.NODE).kill());
     ClusterIdentity identity = cluster.identity();
     Networks networks = Networks.separate(identity, settings);
@@ -229,7 +263,7 @@ public final class Scenario {
     require(findings.isEmpty(), "the database is damaged: " + findings);
   }
 
-  private Host anyHost() {
+  private Host anyHost(Cluster cluster) {
     return cluster.hosts().get(random.nextInt(cluster.hosts().size()));
   }
 

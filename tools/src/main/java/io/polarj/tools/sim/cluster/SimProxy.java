@@ -38,8 +38,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SimProxy {
-  static final int PORT = 3505;
-
+  private static final int DEFAULT_PORT = 3505;
   private static final long TICK_NANOS = 100_000_000;
 
   /** So low that reads use both the nearby node and the others. */
@@ -72,14 +71,18 @@ final class SimProxy {
             loop,
             new MessageNetwork(tcp, process, loop),
             cluster.polarCtrl(),
-            cluster.volume(),
+            cluster.instance().election(),
             connectionId,
             view -> {
               backends.update(view, loop.clock().nanoTime());
               tick();
             });
-    tcp.listen(process, PORT, Client::new);
+    tcp.listen(process, port(cluster), Client::new);
     tickPeriodically();
+  }
+
+  static int port(ClusterIdentity cluster) {
+    return cluster.instance().record().map(it -> it.spec().proxyPort()).orElse(DEFAULT_PORT);
   }
 
   private SessionIo.Link connectForPositions(Backend primary) {

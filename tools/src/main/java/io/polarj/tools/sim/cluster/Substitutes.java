@@ -13,8 +13,10 @@ import io.polarj.server.role.Networks;
 import io.polarj.sql.protocol.proxied.LinkServer;
 import io.polarj.storage.raft.BugInjector;
 import io.polarj.tools.sim.hooks.Hooks;
+import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimOs;
 import io.polarj.tools.sim.os.SimProcess;
+import io.polarj.tools.sim.os.Tcp;
 import io.polarj.tools.sim.rewrite.Redirect;
 import io.polarj.tools.sim.rewrite.Rules;
 import java.lang.foreign.Arena;
@@ -22,7 +24,9 @@ import java.lang.management.ThreadMXBean;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +61,9 @@ public final class Substitutes {
                   "io/polarj/sql/operator/PartQueue.POOL",
                   "io/polarj/sql/session/cpu/ProcessorShare.PROCESS_QUEUE"));
 
-  private static @Nullable Cluster connected;
+  private static final Map<Machine, HostDisk> DISKS = new HashMap<>();
+  private static final Map<String, String> MOVED_HOSTS = new HashMap<>();
+  private static @Nullable Tcp connected;
 
   private Substitutes() {}
 
@@ -65,11 +71,20 @@ public final class Substitutes {
     return Redirect.of(owner, method, Substitutes.class);
   }
 
-  static void connectTo(Cluster cluster) {
-    connected = cluster;
+  static void connectTo(Tcp tcp) {
+    connected = tcp;
   }
 
-  private static Cluster cluster() {
+  static void attachDisk(StorageHost host) {
+    DISKS.put(host.machine(), host.disk());
+  }
+
+  /** Sends the new JDBC connections for one machine to another, as a change in DNS would. */
+  static void moveClients(Machine from, Machine to) {
+    MOVED_HOSTS.put(from.address(), to.address());
+  }
+
+  private static Tcp tcp() {
     return Objects.requireNonNull(connected);
   }
 
@@ -78,14 +93,13 @@ public final class Substitutes {
   }
 
   public static Network forNode(Networks networks, ThreadLoop loop) {
-    return new MessageNetwork(cluster().tcp(), process(), loop);
+    return new MessageNetwork(tcp(), process(), loop);
   }
 
   public static Runnable acceptLinks(
       ClusterIdentity identity, Networks networks, Address replication, LinkServer server) {
     SimProcess process = process();
-    return cluster()
-        .tcp()
+    return tcp()
         .listen(
             process,
             LinkSockets.port(replication),
@@ -95,19 +109,17 @@ public final class Substitutes {
   public static Optional<ShortCircuitDevice.Options> forWriter(
       Path data, ClusterIdentity identity, Settings settings) {
     Address chunkServer = identity.chunkServer(identity.localChunkServers().getFirst());
-    return cluster().hosts().stream()
-        .filter(host -> host.machine() == process().machine())
-        .findAny()
-        .map(host ->
+    return Optional.ofNullable(DISKS.get(process().machine()))
+        .map(disk ->
             new ShortCircuitDevice.Options(
-                List.of(new LocalDisk(chunkServer, host.disk().reader())),
+                List.of(new LocalDisk(chunkServer, disk.reader())),
                 64 << 20,
                 new RandomStream(process().pid()),
                 BugInjector.NONE));
   }
 
   public static Socket createSocket(SocketFactory factory) throws SocketException {
-    return new ClientSocket(cluster().tcp(), process());
+    return new ClientSocket(tcp(), process(), host -> MOVED_HOSTS.getOrDefault(host, host));
   }
 
   /** The memory of a killed process is freed. */
