@@ -71,6 +71,19 @@ final class HostCampaignTest {
     assertThat(campaign.out()).contains("the promoted standby has");
   }
 
+  @Test
+  @Tag("nightly")
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
+  void instancesKeepTheirOwnHistoriesAndClients(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    Tool campaign =
+        Tool.run(
+            line(directory, "--rounds=2", "--faults=kill-host,replace", "--instances=2"), SLICE);
+    check(campaign, 2);
+    assertThat(campaign.out())
+        .contains("primary of i2 closed no client", "instance i2: no anomalies");
+  }
+
   private static String[] line(Path directory, String... options) {
     String seed = "--seed=" + Long.getLong("polarj.seed", 4);
     return Stream.concat(Stream.of("bench", "hosts", "--in=" + directory, seed), Stream.of(options))

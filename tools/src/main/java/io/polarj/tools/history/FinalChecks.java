@@ -64,7 +64,7 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
     site.log("the restored database equals its source");
   }
 
-  private static void checkPort(SqlPort port, boolean readOnly, Map<Long, List<Long>> lists) {
+  static void checkPort(SqlPort port, boolean readOnly, Map<Long, List<Long>> lists) {
     if ((port.number("SELECT @@read_only") != 0) != readOnly) {
       throw new StartException("@@read_only should be " + readOnly + " at " + port);
     }
@@ -74,7 +74,7 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
   }
 
   /** A check that could not run is repeated, but one with findings is not. */
-  private static void checkSnapshot(Path data) {
+  static void checkSnapshot(Path data) {
     int code =
         Waits.retry(
             "`polarj check` fails", () -> Commands.run(new CheckCommand(), "--data=" + data));

@@ -51,6 +51,7 @@ final class HostCampaign implements Sandbox.Scenario {
       boolean processes,
       boolean xengine,
       boolean standby,
+      int instances,
       int maxPauseSeconds,
       int thinkMillis,
       Map<String, String> settings) {}
@@ -79,6 +80,9 @@ final class HostCampaign implements Sandbox.Scenario {
         campaign.add(
             new HostClients(
                 hosts, Duration.ofMillis(options.thinkMillis()), options.xengine(), pauses));
+    if (options.instances() > 0) {
+      campaign.add(new HostInstances(hosts, options, pauses));
+    }
     List<Role> roles = options.processes() ? List.of(Role.values()) : List.of(Role.SUPERVISOR);
     campaign.play(
         new FaultDeck(options.faults(), roles, options.seed())

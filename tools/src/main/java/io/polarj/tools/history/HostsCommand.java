@@ -64,6 +64,12 @@ public final class HostsCommand implements Callable<Integer> {
   private boolean standby;
 
   @Option(
+      names = "--instances",
+      paramLabel = "N",
+      description = "Further instances, each with two nodes, two proxies and clients of its own.")
+  private int instances;
+
+  @Option(
       names = "--think",
       paramLabel = "MILLIS",
       description = "Milliseconds between a client's transactions.")
@@ -80,6 +86,9 @@ public final class HostsCommand implements Callable<Integer> {
       throw new StartException(
           "--rounds, --first-round, --max-pause and --think must be at least 1, and --first-round at most --rounds");
     }
+    if (instances < 0) {
+      throw new StartException("--instances must be at least 0");
+    }
     HostCampaign.Options options =
         new HostCampaign.Options(
             seed,
@@ -89,6 +98,7 @@ public final class HostsCommand implements Callable<Integer> {
             !noProcesses,
             xengine,
             standby,
+            instances,
             maxPauseSeconds,
             thinkMillis,
             workspace.overrides());

@@ -1,5 +1,6 @@
 package io.polarj.tools.site;
 
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.tools.support.Programs;
 import io.polarj.tools.support.Waits;
@@ -110,7 +111,10 @@ public abstract class PolarjProcess {
         : List.of();
   }
 
-  /** The child that runs one of these roles, such as "proxy" or "chunkserver --node 2". */
+  /**
+   * The child that runs one of these roles, such as "proxy" or "chunkserver --node 2". The roles of
+   * further instances do not count.
+   */
   public final ProcessHandle role(String... roles) {
     return handle()
         .children()
@@ -120,9 +124,9 @@ public abstract class PolarjProcess {
   }
 
   private static boolean runs(ProcessHandle child, String role) {
-    return Collections.indexOfSubList(
-            Programs.arguments(child), List.of(("role " + role).split(" ")))
-        >= 0;
+    List<String> arguments = Programs.arguments(child);
+    return Collections.indexOfSubList(arguments, List.of(("role " + role).split(" "))) >= 0
+        && InstanceDirectory.at(Path.of(arguments.get(arguments.indexOf("--data") + 1))).isEmpty();
   }
 
   /** Stops it as a service manager would. */
