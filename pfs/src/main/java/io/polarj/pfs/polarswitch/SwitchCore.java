@@ -59,6 +59,8 @@ final class SwitchCore {
   /** Each chunk may have this much beyond the window, so that a stalled chunk delays no other. */
   static final int LANE_BYTES = 1 << 20;
 
+  private static final int CONTENTION_MEMORY_REPLIES = 64;
+
   private final EventLoop loop;
   private final Network network;
   private final RouteTable routes;
@@ -80,6 +82,9 @@ final class SwitchCore {
 
   /** The latest known snapshot number, which also counts restores. */
   private volatile int snapshot;
+
+  /** The remaining replies for which the disks count as contended. Chunks have different disks. */
+  private int contendedReplies;
 
   private boolean sweeping;
   private boolean fenced;
@@ -114,6 +119,9 @@ final class SwitchCore {
     } else if (io.pieces.isEmpty()) {
       io.end(null); // a discard smaller than a block
     } else {
+      if (contendedReplies > 0) {
+        io.splitIntoBlocks();
+      }
       long now = loop.clock().nanoTime();
       for (Piece piece : io.pieces) {
         piece.startNanos = now;
@@ -341,6 +349,10 @@ final class SwitchCore {
     switch (message) {
       case WriteReply reply -> {
         observeSnapshot(reply.snapshot());
+        if (reply.status() == Status.OK) {
+          contendedReplies =
+              reply.contended() ? CONTENTION_MEMORY_REPLIES : Math.max(0, contendedReplies - 1);
+        }
         WriteLane lane = lanes.get(reply.chunk());
         Piece piece =
             lane == null || reply.clientId() != clientId ? null : lane.find(reply.sequence());

@@ -93,6 +93,31 @@ final class VolumeIo {
     open = pieces.size();
   }
 
+  /**
+   * Splits a large write at the blocks' boundaries, so that other volumes' commits can pass between
+   * the pieces. Aligned pages stay atomic (S3). A ticket has only one sequence number per chunk.
+   */
+  void splitIntoBlocks() {
+    if (!write || discard || number != 0) {
+      return;
+    }
+    int block = StorageLimits.BLOCK_BYTES;
+    List<Piece> whole = List.copyOf(pieces);
+    pieces.clear();
+    for (Piece piece : whole) {
+      if (piece.patch != null || piece.length() <= block) {
+        pieces.add(piece);
+        continue;
+      }
+      for (long at = 0, length; at < piece.length(); at += length) {
+        length = Math.min(piece.length() - at, block - (piece.offset + at) % block);
+        pieces.add(
+            new Piece(this, piece.chunk, piece.offset + at, piece.memory.asSlice(at, length)));
+      }
+    }
+    open = pieces.size();
+  }
+
   /** Gives each piece of a write a patch, where that is shorter. */
   void encodePatches(SectorSet unchanged) {
     long at = 0;

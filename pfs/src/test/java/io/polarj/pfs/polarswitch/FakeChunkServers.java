@@ -71,6 +71,7 @@ public final class FakeChunkServers implements Network {
   public double slow;
 
   int repliesToDrop;
+  boolean contended;
 
   /** The snapshot number in every reply. */
   int newestSnapshot;
@@ -181,15 +182,17 @@ public final class FakeChunkServers implements Network {
 
   private WriteReply write(int node, WriteRequest request) {
     Status status = writeStatus(node, request);
-    return new WriteReply(
-        request.chunk(),
-        request.clientId(),
-        request.sequence(),
-        status,
-        status == Status.NOT_LEADER ? hint : 0,
-        0,
-        "",
-        newestSnapshot);
+    WriteReply reply =
+        new WriteReply(
+            request.chunk(),
+            request.clientId(),
+            request.sequence(),
+            status,
+            status == Status.NOT_LEADER ? hint : 0,
+            0,
+            "",
+            newestSnapshot);
+    return contended && status == Status.OK ? reply.asContended() : reply;
   }
 
   private Status writeStatus(int node, WriteRequest request) {

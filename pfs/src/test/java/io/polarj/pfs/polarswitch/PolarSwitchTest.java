@@ -99,6 +99,25 @@ final class PolarSwitchTest {
   }
 
   @Test
+  void largeWritesAreSplitIntoBlocksWhileTheDisksAreContended() {
+    MemorySegment source = filled(160 << 10, 0);
+    for (int at = 0; at < source.byteSize(); at += 4096) {
+      source.set(ValueLayout.JAVA_INT, at, at + 1);
+    }
+    servers.contended = true;
+    succeeds(write(0, filled(4096, 1)), 100);
+    succeeds(write(16 << 10, source), 100);
+    assertThat(writesReceived()).map(each -> each.length() >> 10).containsExactly(4, 48, 64, 48);
+    assertThat(servers.bytes(16 << 10, 160 << 10)).isEqualTo(source.toArray(ValueLayout.JAVA_BYTE));
+
+    servers.contended = false;
+    for (int i = 0; i < 30; i++) {
+      succeeds(write(16 << 10, source), 100);
+    }
+    assertThat(writesReceived().getLast().length()).isEqualTo(160 << 10);
+  }
+
+  @Test
   void noPatchIsSentBelowItsFormatLevel() {
     writeAcrossChunks(filled(32768, 0));
     device.allowFormats(FormatLevel.V0_3);

@@ -40,6 +40,12 @@ public record ServiceInfo(
   /** The detail of a writer whose redo, pages or checkpoint are refused for lack of space. */
   public static final String OVERWRITES_REFUSED = "overwrites_refused";
 
+  /**
+   * The detail with the bytes that can be written before space is low: to a page server's disk, or
+   * to a primary's smallest share of a disk.
+   */
+  public static final String SPARE_BYTES = "spare_bytes";
+
   /** The state of a log node or page server that is a member of the log and works. */
   public static final String SERVING = "serving";
 
@@ -61,6 +67,23 @@ public record ServiceInfo(
     Objects.requireNonNull(address, "address");
     Objects.requireNonNull(state, "state");
     details = Collections.unmodifiableMap(new TreeMap<>(details));
+  }
+
+  public ServiceInfo withDetail(String key, String value) {
+    Map<String, String> all = new TreeMap<>(details);
+    all.put(key, value);
+    return new ServiceInfo(
+        name,
+        kind,
+        incarnation,
+        address,
+        replicationPort,
+        volume,
+        durableLsn,
+        appliedLsn,
+        epoch,
+        state,
+        all);
   }
 
   public ServiceInfo withName(String other) {

@@ -15,6 +15,7 @@ import io.polarj.polarctrl.store.CtrlStore;
 import io.polarj.polarctrl.store.StoreException;
 import io.polarj.polarctrl.topology.TopologyMessage;
 import io.polarj.storage.protocol.ControlReply;
+import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.StorageMessage;
 import java.util.Map;
@@ -211,6 +212,7 @@ public final class PolarCtrlServer implements AutoCloseable {
       case CtrlRequest request -> plane.request(request, from::send);
       case TopologyMessage topology -> plane.coordinator().onMessage(from, topology);
       case NodeHeartbeat beat -> plane.heartbeat(beat, from::send);
+      case DiskShares shares -> plane.diskShares(shares);
       case ControlReply reply -> plane.controlReply(reply);
       default -> LOG.warn("{} sent {}, which is not for PolarCtrl", from.remote(), message);
     }

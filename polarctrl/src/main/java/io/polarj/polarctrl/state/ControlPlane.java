@@ -35,6 +35,7 @@ import io.polarj.polarctrl.state.node.IoTable;
 import io.polarj.polarctrl.state.node.NodeTable;
 import io.polarj.polarctrl.state.node.ReportTable;
 import io.polarj.polarctrl.state.node.ServiceTable;
+import io.polarj.polarctrl.state.node.ShareTable;
 import io.polarj.polarctrl.state.placement.Placement;
 import io.polarj.polarctrl.state.repair.ChunkLoss;
 import io.polarj.polarctrl.state.repair.DivergentReplicas;
@@ -67,6 +68,7 @@ import io.polarj.polarctrl.store.StoredState;
 import io.polarj.polarctrl.topology.Coordinator;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ControlReply;
+import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.NodeHeartbeat;
 import io.polarj.storage.protocol.NodeHeartbeatReply;
@@ -100,6 +102,7 @@ public final class ControlPlane {
   private final ServiceTable services;
   private final NodeTable nodes;
   private final ReportTable reports;
+  private final ShareTable shares;
   private final ControlCalls calls;
   private final VolumeTable volumes;
   private final VolumeCreator creator;
@@ -140,6 +143,7 @@ public final class ControlPlane {
     nodes = new NodeTable(settings.nodeTimeoutMillis() * 1_000_000L, lossNanos);
     nodes.requestsBy(node -> io.on(node, clock.nanoTime()).requests());
     reports = new ReportTable();
+    shares = new ShareTable(settings.nodeTimeoutMillis() * 1_000_000L);
     services = new ServiceTable(settings.serviceLeaseMillis() * 1_000_000L);
     calls =
         new ControlCalls(
@@ -158,7 +162,8 @@ public final class ControlPlane {
     writers.rejectWhile(snapshots::restoring);
     watchers = new RouteWatchers(WatchRoutes.LEASE_MILLIS * 1_000_000L);
     ControlParts parts =
-        new ControlParts(settings, clock, store, nodes, reports, health, calls, volumes, creator);
+        new ControlParts(
+            settings, clock, store, nodes, reports, shares, health, calls, volumes, creator);
     names = new SnapshotNames(parts, snapshots, toNode);
     temporary = new TemporarySnapshots(parts, snapshots, services);
     orphans = new OrphanTable(parts, toNode);
@@ -209,6 +214,7 @@ public final class ControlPlane {
     snapshots.tick(now);
     writers.tick(now);
     services.tick(now);
+    shares.tick(now);
     partial.tick(now);
     mover.tick(now);
     planner.tick(now);
@@ -284,7 +290,13 @@ public final class ControlPlane {
       }
     }
     beat.reports().forEach(writers::onReport);
-    reply.accept(new NodeHeartbeatReply(settings.clusterId(), beat.beat(), nodes.addresses()));
+    reply.accept(
+        new NodeHeartbeatReply(
+            settings.clusterId(), beat.beat(), nodes.addresses(), !instances.all().isEmpty()));
+  }
+
+  public void diskShares(DiskShares report) {
+    shares.heard(report, clock.nanoTime());
   }
 
   public void controlReply(ControlReply reply) {
@@ -355,7 +367,7 @@ public final class ControlPlane {
         settings.clusterId(),
         nodeStatus(now),
         Stream.concat(
-                services.status(request.scope(), now).stream(),
+                services.status(request.scope(), now).stream().map(shares::withSpareBytes),
                 store.failure().map(ControlPlane::failing).stream())
             .toList(),
         volumes.infos());

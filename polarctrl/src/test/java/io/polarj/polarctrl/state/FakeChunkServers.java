@@ -14,6 +14,7 @@ import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.DeleteChunk;
 import io.polarj.storage.protocol.DetachChunk;
+import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.FenceEpoch;
 import io.polarj.storage.protocol.GroupMember;
@@ -30,6 +31,7 @@ import io.polarj.storage.protocol.VolumeLabel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -135,6 +137,12 @@ final class FakeChunkServers {
 
   /** The space that every replica occupies. */
   int replicaBlocks = 4;
+
+  /** Unless 0, the pool is shared, and each disk reports this headroom per volume. */
+  long headroomBlocks;
+
+  /** The volumes that may allocate nothing in a shared pool. */
+  final Set<Long> withoutShare = new TreeSet<>();
 
   int messages;
 
@@ -488,8 +496,19 @@ final class FakeChunkServers {
     for (Node node : nodes.values()) {
       if (node.up) {
         plane.heartbeat(heartbeat(node), reply -> {});
+        if (headroomBlocks > 0) {
+          plane.diskShares(shares(node));
+        }
       }
     }
+  }
+
+  private DiskShares shares(Node node) {
+    Map<Long, Long> allowances = new TreeMap<>();
+    for (ChunkId chunk : node.replicas.keySet()) {
+      allowances.put(chunk.volume(), withoutShare.contains(chunk.volume()) ? 0 : headroomBlocks);
+    }
+    return new DiskShares(node.number, node.freeBlocks, headroomBlocks, allowances, List.of());
   }
 
   private void live(ChunkId chunk) {

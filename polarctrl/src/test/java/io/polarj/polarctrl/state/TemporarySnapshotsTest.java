@@ -47,6 +47,16 @@ final class TemporarySnapshotsTest {
     assertThat(snapshotsAfterReports(REFUSED)).hasSize(4);
   }
 
+  @Test
+  void usedUpShareEndsOnlyItsOwnVolumesBackup() {
+    bench.servers.headroomBlocks = 100;
+    bench.servers.withoutShare.add(volume + 1);
+    assertThat(snapshotsAfterReports(REFUSED)).hasSize(4);
+
+    bench.servers.withoutShare.add(volume);
+    assertThat(snapshotsAfterReports(REFUSED)).containsExactly(CHECK, "nightly");
+  }
+
   private void fillDisks() {
     for (int node = 1; node <= 3; node++) {
       bench.servers.node(node).freeBlocks = 0;

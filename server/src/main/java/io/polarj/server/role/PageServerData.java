@@ -111,7 +111,7 @@ final class PageServerData implements LogMemberData {
         Math.max(0, status.storedLsn()),
         Math.max(0, status.appliedLsn()),
         seeded
-            ? Map.of(DiskHeadroom.SPARE_BYTES, String.valueOf(spareBytes))
+            ? Map.of(ServiceInfo.SPARE_BYTES, String.valueOf(spareBytes))
             : Map.of("seeded_pages", String.valueOf(status.seededPages())));
   }
 

@@ -166,7 +166,9 @@ public final class VolumeAccess implements AutoCloseable {
   private VolumeAccess growing(Settings settings) {
     growth = new VolumeGrowth(client, volume, mount, settings.get(VolumeKeys.VOLUME_SIZE_MAX));
     mount.whenFull(growth::growFor);
-    disks = new DiskHeadroom(client, volume.replicas(), cluster.usesLog());
+    // A local branch may have the PolarCtrl of release 0.5, which knows no scopes.
+    String scope = cluster.instance().isLocal() ? "" : cluster.instance().scope();
+    disks = new DiskHeadroom(client, scope, volume.replicas(), cluster.usesLog());
     return this;
   }
 

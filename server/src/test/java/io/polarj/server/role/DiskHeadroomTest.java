@@ -33,6 +33,22 @@ final class DiskHeadroomTest {
   }
 
   @Test
+  void instanceCountsItsOwnShareAlthoughANeighbourHasFilledTheRest() {
+    ServiceInfo primary =
+        new ServiceInfo(
+            "p", ServiceKind.PRIMARY, 0, ADDRESS, 0, 0, 0, 0, 0, "", Map.of("spare_bytes", "5"));
+    StatusReply status =
+        new StatusReply(
+            0,
+            0,
+            List.of(disk(true, 1, 90)),
+            List.of(new ServiceStatus(primary, true, 0)),
+            List.of());
+
+    assertThat(DiskHeadroom.of(status, 3, false)).isEqualTo(5);
+  }
+
+  @Test
   void fullestLiveDiskWithDataDecides() {
     StatusReply status =
         new StatusReply(

@@ -7,6 +7,8 @@ import io.polarj.storage.disk.DiskGeometry;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.collections.IntArrayList;
 
 /**
@@ -83,10 +85,23 @@ public final class BlockTable {
   private BlockRun held;
 
   private boolean emergencyBlocksReleased;
+  private BlockUse use = BlockUse.IGNORED;
+
+  /**
+   * By former owner, the retired blocks before and after {@link #takeRetired}, for the observer.
+   */
+  private final Map<Long, Integer> retiredOf = new TreeMap<>();
+
+  private final Map<Long, Integer> takenOf = new TreeMap<>();
 
   public BlockTable(DiskGeometry geometry, long diskId) {
     this.diskId = diskId;
     grow(geometry);
+  }
+
+  /** The owners are the numbers of replicas, or 0. A retired block counts until it is free. */
+  public void onUse(BlockUse observer) {
+    use = observer;
   }
 
   public DiskGeometry geometry() {
@@ -147,6 +162,7 @@ public final class BlockTable {
     searchFrom = block + 1;
     used.set(block);
     idle.taken(block);
+    use.changed(replica, 1);
     free--;
     descriptors.clear(block);
     descriptors.putLong(block, Descriptors.OWNER, replica);
@@ -200,6 +216,11 @@ public final class BlockTable {
     int first = blocks - emergencyBlocks();
     boolean available = first < blocks && used.nextSetBit(first) < 0;
     return available ? take(new BlockRun(first, blocks - first)) : null;
+  }
+
+  /** The free blocks that count as used until {@link #returnIdle}. */
+  public int heldBlocks() {
+    return held == null ? 0 : held.count();
   }
 
   private BlockRun take(BlockRun run) {
@@ -268,6 +289,7 @@ public final class BlockTable {
     if (!used.get(block)) {
       throw new IllegalStateException("block " + block + " is already free");
     }
+    use.changed(owner(block), -1);
     used.clear(block);
     free++;
     usedBelow = Math.min(usedBelow, block);
@@ -280,6 +302,9 @@ public final class BlockTable {
    * checkpoint still refers to it.
    */
   void retire(int block) {
+    if (use != BlockUse.IGNORED) {
+      retiredOf.merge(owner(block), 1, Integer::sum);
+    }
     descriptors.putLong(block, Descriptors.OWNER, 0);
     descriptors.putShort(block, Descriptors.WRITTEN, 0);
     retired.addInt(block);
@@ -288,6 +313,8 @@ public final class BlockTable {
 
   /** Returns the blocks retired since the last call. A checkpoint that starts now omits them. */
   public int[] takeRetired() {
+    retiredOf.forEach((owner, count) -> takenOf.merge(owner, count, Integer::sum));
+    retiredOf.clear();
     int[] blocks = retired.toIntArray();
     retired = new IntArrayList();
     return blocks;
@@ -300,6 +327,8 @@ public final class BlockTable {
 
   /** Makes retired blocks available again. */
   public void free(int[] blocks) {
+    takenOf.forEach((owner, count) -> use.changed(owner, -count));
+    takenOf.clear();
     for (int block : blocks) {
       release(block);
     }

@@ -14,6 +14,7 @@ import io.polarj.storage.raft.log.EntryHeader;
 import io.polarj.storage.raft.log.SnapshotSet;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -97,8 +98,8 @@ public final class ChunkBlocks implements ChunkStore {
   }
 
   /** Copies every block that is shared with the parent. */
-  public void copySharedBlocks(IoCallback done) {
-    new CloneDetacher(disk, map, done).step(0);
+  public void copySharedBlocks(BooleanSupplier mayAllocate, IoCallback done) {
+    new CloneDetacher(disk, map, mayAllocate, done).step(0);
   }
 
   /** Releases the parent's snapshot, once no block is shared with it. */

@@ -1,6 +1,7 @@
 package io.polarj.storage.block;
 
 import io.polarj.platform.disk.IoCallback;
+import java.util.function.BooleanSupplier;
 
 /**
  * Copies the blocks that a clone shares with its parent, one at a time, while the clone stays
@@ -12,16 +13,20 @@ final class CloneDetacher {
   private static final long MAX_DIRTY_BYTES = 8L << 20;
 
   private static final long PAUSE_NANOS = 2_000_000L;
+  private static final long SPACE_PAUSE_NANOS = 500_000_000L;
 
   private final ChunkBlocks.Shared disk;
   private final ChunkMap map;
   private final BlockCopies copies;
+  private final BooleanSupplier mayAllocate;
   private final IoCallback done;
 
-  CloneDetacher(ChunkBlocks.Shared disk, ChunkMap map, IoCallback done) {
+  CloneDetacher(
+      ChunkBlocks.Shared disk, ChunkMap map, BooleanSupplier mayAllocate, IoCallback done) {
     this.disk = disk;
     this.map = map;
     this.copies = map.copies();
+    this.mayAllocate = mayAllocate;
     this.done = done;
   }
 
@@ -38,6 +43,8 @@ final class CloneDetacher {
     int at = logical;
     if (at == count) {
       disk.loop().execute(() -> done.completed(null));
+    } else if (!mayAllocate.getAsBoolean()) {
+      disk.loop().schedule(SPACE_PAUSE_NANOS, () -> step(at));
     } else if (disk.dirty().bytes() > MAX_DIRTY_BYTES) {
       disk.dirty().hurry();
       disk.loop().schedule(PAUSE_NANOS, () -> step(at));

@@ -38,6 +38,11 @@ public final class DirtySectors {
    */
   private static final int FEW_IN_FLIGHT = 4;
 
+  private static final int CONTENDED_IN_FLIGHT = 2;
+
+  /** On a contended disk, concurrency rises only at this multiple of the write-back threshold. */
+  private static final int CONTENDED_BACKLOG = 8;
+
   private final BlockDevice device;
   private final BlockTable table;
   private final BufferPool buffers;
@@ -51,6 +56,7 @@ public final class DirtySectors {
 
   private boolean lacksSpace;
   private boolean hurried;
+  private boolean contended;
   private int inFlight;
   private int sectors;
   private long drains;
@@ -218,7 +224,15 @@ public final class DirtySectors {
     }
   }
 
+  /** Sets whether one volume's write-back would delay the commits of others. */
+  public void contended(boolean now) {
+    contended = now;
+  }
+
   private int inFlightLimit() {
+    if (contended && sectors < (long) CONTENDED_BACKLOG * startAtSectors) {
+      return CONTENDED_IN_FLIGHT;
+    }
     return hurried || sectors >= 2L * startAtSectors ? MAX_IN_FLIGHT : FEW_IN_FLIGHT;
   }
 

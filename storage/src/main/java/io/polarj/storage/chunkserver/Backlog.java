@@ -4,6 +4,9 @@ import io.polarj.storage.protocol.GroupMember;
 import io.polarj.storage.store.Disk;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Queues clients' writes and discards while the log or the memory for writes is full, on this node
@@ -12,7 +15,10 @@ import java.util.Iterator;
  * behind.
  *
  * <p>The bytes in flight are bounded too, so that they fit into the space that followers reported.
- * Confined to one event loop.
+ *
+ * <p>A disk's log is first in, first out, so a commit waits for all writes in flight. While several
+ * volumes write to a disk, each therefore gets lanes of its own with few bytes in flight, and the
+ * heavier writers stop before the log or the memory is full. Confined to one event loop.
  */
 final class Backlog {
   /**
@@ -28,10 +34,27 @@ final class Backlog {
   private static final int MAX_WAITING = 16_384;
   private static final int RECORD_BYTES = 8192;
 
+  /** Smaller writes have a separate lane, so that a volume's commits pass its own pages. */
+  private static final int PAGE_BYTES = 16 << 10;
+
+  private static final int MARGIN_FRACTION = 16;
+
+  /** Requests that proceed in order. */
+  static final class Lane {
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private long bytesInFlight;
+  }
+
+  private record LaneKey(long volume, boolean small) {}
+
   private final ChunkServerConfig config;
   private final Disk disk;
   private final Peers peers;
-  private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+  private final DiskSharing sharing;
+  private final Lane common = new Lane();
+  private final Map<LaneKey, Lane> lanes = new LinkedHashMap<>();
+  private final LaneWindow window = new LaneWindow();
+  private int waitingCount;
   private long waitingBytes;
   private long inFlight;
 
@@ -43,58 +66,104 @@ final class Backlog {
    */
   record Waiting(Group group, int length, long sinceNanos, Runnable proceed, Runnable tooLate) {}
 
-  Backlog(ChunkServerConfig config, Disk disk, Peers peers) {
+  Backlog(ChunkServerConfig config, Disk disk, Peers peers, DiskSharing sharing) {
     this.config = config;
     this.disk = disk;
     this.peers = peers;
+    this.sharing = sharing;
   }
 
   /** Whether a write must be queued. */
   boolean blocks(Group group, int length) {
-    return !waiting.isEmpty() || !hasSpace(group, length);
+    sharing.writes(group.chunk().volume(), 0);
+    Lane lane = laneOf(group, length);
+    return !lane.waiting.isEmpty()
+        || !hasLocalSpace(lane, group, length)
+        || !followersHaveSpace(lane, group, length);
+  }
+
+  private Lane laneOf(Group group, int length) {
+    return sharing.contended(group)
+        ? lanes.computeIfAbsent(
+            new LaneKey(group.chunk().volume(), length < PAGE_BYTES), _ -> new Lane())
+        : common;
   }
 
   /** Returns false if the queue is full. */
   boolean add(Waiting write) {
-    if (waiting.size() == MAX_WAITING || waitingBytes + write.length > MAX_WAITING_BYTES) {
+    if (waitingCount == MAX_WAITING || waitingBytes + write.length > MAX_WAITING_BYTES) {
       return false;
     }
+    waitingCount++;
     waitingBytes += write.length;
-    waiting.addLast(write);
+    laneOf(write.group, write.length).waiting.addLast(write);
     return true;
   }
 
-  /** The log space that the oldest queued write needs, or 0. */
+  /** The most log space that the oldest write of a lane needs, or 0. */
   long neededBytes() {
-    return waiting.isEmpty() ? 0 : cost(waiting.getFirst().length);
+    long needed = neededBytes(common);
+    for (Lane lane : lanes.values()) {
+      needed = Math.max(needed, neededBytes(lane));
+    }
+    return needed;
   }
 
-  /** Records that a write has been proposed. */
-  void began(int length) {
+  private long neededBytes(Lane lane) {
+    Waiting first = lane.waiting.peekFirst();
+    return first == null ? 0 : cost(first.length) + margin(lane, first.group, disk.walBytes());
+  }
+
+  /** Records that a write has been proposed, and returns the lane for {@link #ended}. */
+  Lane began(Group group, int length) {
+    sharing.writes(group.chunk().volume(), length);
     inFlight += cost(length);
+    Lane lane = laneOf(group, length);
+    lane.bytesInFlight += length;
+    return lane;
   }
 
-  /** Records that a proposed write has completed. */
-  void ended(int length) {
+  /** Records that a proposed write has completed. Returns whether others have waited for that. */
+  boolean ended(Lane lane, int length) {
     inFlight -= cost(length);
+    lane.bytesInFlight -= length;
+    return lane != common && !lane.waiting.isEmpty();
   }
 
-  /** Runs the requests that fit now, oldest first. Cheap if the queue is empty. */
+  /** Records how long a successful write took from its proposal on. */
+  void committed(Lane lane, int length, long nanos) {
+    if (lane != common) {
+      window.committed(length, nanos, !lane.waiting.isEmpty());
+    }
+  }
+
+  /** Runs the requests that fit now, the oldest of each lane first. Cheap if none is queued. */
   void resume(long nowNanos) {
-    if (waiting.isEmpty()) {
+    if (waitingCount == 0) {
       return;
     }
-    for (Iterator<Waiting> it = waiting.iterator(); it.hasNext(); ) {
+    resume(common, nowNanos);
+    if (!lanes.isEmpty()) {
+      lanes.values().removeIf(lane -> lane.waiting.isEmpty() && lane.bytesInFlight == 0);
+      List.copyOf(lanes.values()).forEach(lane -> resume(lane, nowNanos));
+    }
+  }
+
+  private void resume(Lane lane, long nowNanos) {
+    for (Iterator<Waiting> it = lane.waiting.iterator(); it.hasNext(); ) {
       Waiting one = it.next();
       boolean late = nowNanos - one.sinceNanos >= MAX_WAIT_NANOS;
       boolean free = disk.failure() != null || !one.group.leads();
-      if (!late && !free && !hasSpace(one.group, one.length)) {
-        if (!hasLocalSpace(one.length)) {
+      if (!late && !free) {
+        if (!hasLocalSpace(lane, one.group, one.length)) {
           return;
         }
-        continue; // its followers have no space; another group may have other members
+        if (!followersHaveSpace(lane, one.group, one.length)) {
+          continue; // another group may have other members
+        }
       }
       it.remove();
+      waitingCount--;
       waitingBytes -= one.length;
       if (late && !free) {
         one.tooLate.run();
@@ -104,11 +173,13 @@ final class Backlog {
     }
   }
 
-  private boolean hasSpace(Group group, int length) {
-    if (!hasLocalSpace(length)) {
-      return false;
-    }
-    long needed = inFlight + cost(length);
+  /** The part of a resource that the group must leave to volumes that write less. */
+  private long margin(Lane lane, Group group, long capacityBytes) {
+    return lane != common && sharing.heavy(group) ? capacityBytes / MARGIN_FRACTION : 0;
+  }
+
+  private boolean followersHaveSpace(Lane lane, Group group, int length) {
+    long needed = inFlight + cost(length) + margin(lane, group, disk.walBytes());
     for (GroupMember member : group.replica().members().all()) {
       if (peers.logSpace(member.node()) < needed
           && peers.brieflyShortOfLog(member.node(), GRACE_NANOS)) {
@@ -118,11 +189,16 @@ final class Backlog {
     return group.replica().hasQuorum(node -> peers.logSpace(node) >= needed);
   }
 
-  private boolean hasLocalSpace(int length) {
+  private boolean hasLocalSpace(Lane lane, Group group, int length) {
+    if (lane != common && lane.bytesInFlight > 0 && lane.bytesInFlight + length > window.bytes()) {
+      return false;
+    }
     long cost = cost(length);
-    return disk.dirtyBytes() <= config.maxDirtyBytes()
-        && disk.logSpaceBytes() >= cost
-        && (inFlight == 0 || inFlight + cost <= disk.walBytes() / 8);
+    long maxDirtyBytes = config.maxDirtyBytes();
+    long maxInFlight = disk.walBytes() / 8;
+    return disk.dirtyBytes() <= maxDirtyBytes - margin(lane, group, maxDirtyBytes)
+        && disk.logSpaceBytes() >= cost + margin(lane, group, disk.walBytes())
+        && (inFlight == 0 || inFlight + cost <= maxInFlight - margin(lane, group, maxInFlight));
   }
 
   /** The log space that a write of this length needs. */

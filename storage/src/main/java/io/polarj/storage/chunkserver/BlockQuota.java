@@ -29,7 +29,7 @@ final class BlockQuota {
   }
 
   /** The number of leaders that may fill a disk concurrently. */
-  private static final int SHARES = 4;
+  static final int SHARES = 4;
 
   private final ChunkServerConfig config;
   private final Disk disk;

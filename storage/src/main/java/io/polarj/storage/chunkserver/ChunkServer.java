@@ -15,6 +15,7 @@ import io.polarj.storage.protocol.BlockOffsets;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.DiskArea;
+import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.FollowerRead;
 import io.polarj.storage.protocol.GrowDisk;
@@ -76,6 +77,7 @@ public final class ChunkServer {
   private final ReportRotation rotation = new ReportRotation(groups);
   private Disk disk;
   private Peers peers;
+  private DiskSharing sharing;
   private Quiescence quiescence;
   private Repairs repairs;
   private Scrubber scrubber;
@@ -163,9 +165,11 @@ public final class ChunkServer {
     repairs = new Repairs(config.node(), loop, disk, peers::post, config.disk().bugs());
     scrubber = new Scrubber(config.scrub(), loop, repairs);
     transfers = new LeadershipTransfers(config, loop, disk, peers, this::logSpace);
-    clients = new ClientCalls(config, loop, disk, peers, groups, repairs, transfers);
+    sharing = new DiskSharing(config, loop.clock(), disk, peers);
+    clients = new ClientCalls(config, loop, disk, peers, sharing, groups, repairs, transfers);
     followerCalls = new FollowerCalls(loop.clock(), groups, this::diskReadable);
-    controls = new ControlCalls(config.node(), disk, peers, groups, this::serve, this::dropped);
+    controls =
+        new ControlCalls(config.node(), disk, peers, sharing, groups, this::serve, this::dropped);
     long session = random.split("pings " + disk.session()).nextLong();
     quiescence = new Quiescence(config, loop, peers, groups, session, rotation::woke);
     quiescence.start();
@@ -366,8 +370,10 @@ public final class ChunkServer {
         if (reply.clusterId() == config.clusterId()) {
           reply.nodes().forEach(peers::moved);
           rotation.answered();
+          sharing.enable(reply.shared());
         }
       }
+      case DiskShares shares -> sharing.heard(shares);
       case GrowDisk request -> grow(from, request);
       case LocateBlocks request -> from.send(new BlockOffsets(request, locate(request)));
       case ReadIndexRequest request -> followerCalls.readIndex(from, request);
@@ -410,6 +416,9 @@ public final class ChunkServer {
       }
       if (PeerBundle.carriesData(message)) {
         scrubber.clientActive();
+        if (sharing.enabled()) {
+          sharing.writes(message.group().volume(), message.roughBytes());
+        }
       }
       group.replica().onMessage(message);
     }
@@ -475,6 +484,7 @@ public final class ChunkServer {
       return;
     }
     disk.pollHost();
+    sharing.tick();
     logWhenFull();
     logWhenRejoined();
     transfers.check(quiescence.awake(), meter.slow());
@@ -541,6 +551,7 @@ public final class ChunkServer {
       return;
     }
     reporting = loop.schedule(config.heartbeatMillis() * 1_000_000L, this::report);
+    sharing.announce(controllers);
     if (!controllers.isEmpty()) {
       NodeHeartbeat heartbeat = heartbeat();
       controllers.forEach(link -> link.send(heartbeat));

@@ -27,8 +27,8 @@ import java.util.SortedMap;
 
 /**
  * Handles the reads and writes of clients. A write is checked before it is proposed, and is refused
- * if a majority has no space for its new blocks. A write that lacks log space waits in the {@link
- * Backlog}. Confined to one event loop.
+ * if a majority, or its volume's share, has no space for its new blocks. A write that lacks log
+ * space waits in the {@link Backlog}. Confined to one event loop.
  */
 final class ClientCalls {
   private static final byte[] NOTHING = new byte[0];
@@ -47,6 +47,8 @@ final class ClientCalls {
   private final SortedMap<ChunkId, Group> groups;
   private final Repairs repairs;
   private final BlockQuota quota;
+  private final DiskSharing sharing;
+  private final VolumeQuota volumeQuota;
   private final LeadershipTransfers transfers;
   private final LeaderRelay relay;
 
@@ -55,12 +57,15 @@ final class ClientCalls {
       EventLoop loop,
       Disk disk,
       Peers peers,
+      DiskSharing sharing,
       SortedMap<ChunkId, Group> groups,
       Repairs repairs,
       LeadershipTransfers transfers) {
     this.config = config;
     this.loop = loop;
-    this.backlog = new Backlog(config, disk, peers);
+    this.backlog = new Backlog(config, disk, peers, sharing);
+    this.sharing = sharing;
+    this.volumeQuota = new VolumeQuota(disk, sharing);
     this.disk = disk;
     this.groups = groups;
     this.repairs = repairs;
@@ -160,6 +165,9 @@ final class ClientCalls {
     int era = Math.max(group.replica().newestSnapshot(), request.snapshot()) + 1;
     int missing = group.leads() ? blocks.missingBlocks(request.offset(), length, era) : 0;
     if (missing > 0) {
+      if (!withinShare(from, request, group, missing)) {
+        return;
+      }
       BlockQuota.Answer verdict = quota.askToWrite(group.replica(), missing, length);
       if (verdict == BlockQuota.Answer.LATER) {
         busy(from, request, "the members' disks are nearly full; retry");
@@ -178,7 +186,7 @@ final class ClientCalls {
       }
       quota.began(members, missing);
     }
-    backlog.began(length);
+    Backlog.Lane lane = backlog.began(group, length);
     long begun = loop.clock().nanoTime();
     group
         .replica()
@@ -201,16 +209,34 @@ final class ClientCalls {
 
               @Override
               public void completed(Outcome outcome) {
-                backlog.ended(length);
+                if (backlog.ended(lane, length)) {
+                  loop.execute(ClientCalls.this::resume);
+                }
                 if (missing > 0) {
                   quota.ended(members, missing);
                 }
                 if (outcome == Outcome.OK) {
-                  group.io().written(length, loop.clock().nanoTime() - begun);
+                  long nanos = loop.clock().nanoTime() - begun;
+                  group.io().written(length, nanos);
+                  if (index != 0) { // a retry of a committed write takes no time
+                    backlog.committed(lane, length, nanos);
+                  }
                 }
                 answer(from, request, group, outcome, index);
               }
             });
+  }
+
+  /** Replies with a refusal if the result is false. */
+  private boolean withinShare(Link from, WriteRequest request, Group group, int blocks) {
+    BlockQuota.Answer verdict = volumeQuota.admit(group, blocks, request.length());
+    if (verdict == BlockQuota.Answer.LATER) {
+      busy(from, request, "the volume's share of the disks is nearly used up; retry");
+    } else if (verdict == BlockQuota.Answer.FULL) {
+      loop.reached(ServerProbe.NO_SPACE);
+      refuse(from, request, Status.NO_SPACE, VolumeQuota.refusal(group));
+    }
+    return verdict == BlockQuota.Answer.FREE;
   }
 
   private void discard(Link from, DiscardRequest request, boolean mayWait) {
@@ -260,6 +286,8 @@ final class ClientCalls {
     int hidden = group.stored().blocks().borrowedBlocks(request.offset(), request.length());
     return hidden == 0
         || (disk.freeBlocks() > disk.totalBlocks() / 4
+            && sharing.hasCommonBlocks()
+            && volumeQuota.admit(group, hidden, request.length()) == BlockQuota.Answer.FREE
             && quota.ask(group.replica(), hidden) == BlockQuota.Answer.FREE);
   }
 
@@ -271,7 +299,8 @@ final class ClientCalls {
   private void answer(
       Link from, SequencedRequest request, Group group, Outcome outcome, long index) {
     if (outcome == Outcome.OK) {
-      from.send(WriteReply.ok(request, index).withSnapshot(group.replica().newestSnapshot()));
+      WriteReply ok = WriteReply.ok(request, index).withSnapshot(group.replica().newestSnapshot());
+      from.send(sharing.contended(group) ? ok.asContended() : ok);
       return;
     }
     ReplicaStatus status = group.replica().status();

@@ -42,6 +42,7 @@ final class ControlCalls {
   private final int node;
   private final Disk disk;
   private final Peers peers;
+  private final DiskSharing sharing;
   private final NavigableMap<ChunkId, Group> groups;
   private final Consumer<DiskReplica> serve;
   private final Consumer<ChunkId> dropped;
@@ -52,12 +53,14 @@ final class ControlCalls {
       int node,
       Disk disk,
       Peers peers,
+      DiskSharing sharing,
       NavigableMap<ChunkId, Group> groups,
       Consumer<DiskReplica> serve,
       Consumer<ChunkId> dropped) {
     this.node = node;
     this.disk = disk;
     this.peers = peers;
+    this.sharing = sharing;
     this.groups = groups;
     this.serve = serve;
     this.dropped = dropped;
@@ -354,6 +357,7 @@ final class ControlCalls {
       if (detaching.add(request.chunk())) {
         disk.detach(
             request.chunk(),
+            sharing::hasCommonBlocks,
             error -> {
               detaching.remove(request.chunk());
               if (error != null) {
@@ -361,7 +365,12 @@ final class ControlCalls {
               }
             });
       }
-      answer.end(Status.BUSY, 0, "its blocks are being copied");
+      answer.end(
+          Status.BUSY,
+          0,
+          sharing.hasCommonBlocks()
+              ? "its blocks are being copied"
+              : "its copy waits for free disk space");
     }
   }
 
@@ -371,7 +380,8 @@ final class ControlCalls {
       return;
     }
     if (request.action() == ChangeSnapshots.Action.RESTORE
-        && group.stored().blocks().blocksToRestore(request.snapshot()) > disk.freeBlocks() / 2) {
+        && group.stored().blocks().blocksToRestore(request.snapshot())
+            > sharing.allowance(request.chunk().volume()) / 2) {
       answer.end(Status.NO_SPACE, 0, "the disk of node " + node + " is too full to restore");
     } else {
       RaftReplica replica = group.replica();

@@ -29,5 +29,6 @@ public sealed interface StorageMessage extends Message
         GrowDisk,
         GrowDiskReply,
         ControlReply,
+        DiskShares,
         NodeHeartbeat,
         NodeHeartbeatReply {}

@@ -4,7 +4,7 @@ import java.util.Objects;
 
 /**
  * Volume metadata that replicas store and report, so that PolarCtrl can rebuild a lost database.
- * The ChunkServer does not use it.
+ * The ChunkServer uses it only in messages.
  *
  * @param name the volume's name; empty for a replica that predates labels
  * @param replicas the volume's replication factor, or 0 if unknown

@@ -5,7 +5,8 @@ import java.util.Objects;
 /**
  * The reply to a write. {@code clientId} and {@code sequence} repeat the request's.
  *
- * @param leaderHint the node number of the presumed leader, or 0 if unknown
+ * @param leaderHint the node number of the presumed leader, or 0 if unknown; after a success, see
+ *     {@link #contended}
  * @param epochOrIndex see {@link #newestEpoch} and {@link #index}
  * @param snapshot the newest snapshot begun at the chunk. The client records it before it completes
  *     the write, so that later requests are ordered after that snapshot
@@ -20,6 +21,9 @@ public record WriteReply(
     String message,
     int snapshot)
     implements StorageMessage {
+  /** Release 0.5 ignores the hint of a successful write. */
+  private static final int CONTENDED_HINT = -1;
+
   public WriteReply {
     Objects.requireNonNull(chunk, "chunk");
     Objects.requireNonNull(status, "status");
@@ -57,6 +61,19 @@ public record WriteReply(
   public static WriteReply ok(SequencedRequest request, long index) {
     return new WriteReply(
         request.chunk(), request.clientId(), request.sequence(), Status.OK, 0, index, "");
+  }
+
+  /**
+   * Whether other volumes write to the same disks, so that the client should split large writes.
+   */
+  public boolean contended() {
+    return status == Status.OK && leaderHint == CONTENDED_HINT;
+  }
+
+  /** Only for a success. */
+  public WriteReply asContended() {
+    return new WriteReply(
+        chunk, clientId, sequence, status, CONTENDED_HINT, epochOrIndex, message, snapshot);
   }
 
   public WriteReply withSnapshot(int newest) {

@@ -5,6 +5,7 @@ import io.polarj.platform.disk.IoCallback;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.storage.block.BlockTable;
+import io.polarj.storage.block.BlockUse;
 import io.polarj.storage.block.ChunkBlocks;
 import io.polarj.storage.block.DirtySectors;
 import io.polarj.storage.block.SpaceWaiters;
@@ -28,7 +29,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -61,6 +65,7 @@ public final class Disk {
   private long nextReplica = 1;
   private IOException failure;
   private boolean reclaiming;
+  private BlockUse volumeUse = BlockUse.IGNORED;
   private Consumer<IOException> failureWatcher = error -> {};
   private Runnable checkpointWatcher = () -> {};
 
@@ -127,6 +132,11 @@ public final class Disk {
     return freeBlocksWithin(host.share());
   }
 
+  /** Blocks that are missing from the free ones for a moment, while their host space changes. */
+  public int heldBlocks() {
+    return table.heldBlocks();
+  }
+
   private boolean lacksHostSpace() {
     return dirty.lacksSpace() || tableSpace.lacksSpace();
   }
@@ -190,6 +200,11 @@ public final class Disk {
     return host.limits() || lacksHostSpace() ? left + ": " + host : left;
   }
 
+  /** See {@link DirtySectors#contended}. */
+  public void contended(boolean now) {
+    dirty.contended(now);
+  }
+
   public long dirtyBytes() {
     return dirty.bytes();
   }
@@ -226,6 +241,28 @@ public final class Disk {
   /** The error that failed the disk, or null. */
   public IOException failure() {
     return failure;
+  }
+
+  /** Reports the later allocations and releases of each volume, by its ID. */
+  public void onVolumeUse(BlockUse observer) {
+    volumeUse = observer;
+    table.onUse((number, blocks) -> {
+      DiskReplica replica = replicas.get(number);
+      if (replica != null) {
+        observer.changed(replica.info().chunk().volume(), blocks);
+      }
+    });
+  }
+
+  /** The volumes that have a replica here. */
+  public Set<Long> volumes() {
+    Set<Long> volumes = new TreeSet<>();
+    for (var first = byChunk.firstEntry();
+        first != null;
+        first = byChunk.higherEntry(new ChunkId(first.getKey().volume(), Integer.MAX_VALUE))) {
+      volumes.add(first.getKey().volume());
+    }
+    return volumes;
   }
 
   public void onFailure(Consumer<IOException> watcher) {
@@ -289,36 +326,39 @@ public final class Disk {
 
   /**
    * Copies the blocks that a clone shares with its parent. Completes when the clone is durably
-   * independent. After a crash, the operation is started again.
+   * independent. After a crash, the operation is started again. It pauses while {@code mayAllocate}
+   * is false.
    */
-  public void detach(ChunkId chunk, IoCallback done) {
+  public void detach(ChunkId chunk, BooleanSupplier mayAllocate, IoCallback done) {
     DiskReplica replica = byChunk.get(chunk);
     replica
         .blocks()
-        .copySharedBlocks(error -> {
-          if (error != null) {
-            done.completed(error);
-            return;
-          }
-          sync(synced -> { // must precede the record, which releases the parent's blocks
-            if (synced != null || byChunk.get(chunk) != replica) {
-              done.completed(synced);
-              return;
-            }
-            replica.disownOrigin(); // any later checkpoint waits for the record
-            wal.append(
-                RecordType.DETACH,
-                replica.info().number(),
-                new byte[0],
-                new byte[0],
-                last -> {
-                  if (last == null && byChunk.get(chunk) == replica) {
-                    replica.detached();
-                  }
-                  done.completed(last);
-                });
-          });
-        });
+        .copySharedBlocks(
+            mayAllocate,
+            error -> {
+              if (error != null) {
+                done.completed(error);
+                return;
+              }
+              sync(synced -> { // must precede the record, which releases the parent's blocks
+                if (synced != null || byChunk.get(chunk) != replica) {
+                  done.completed(synced);
+                  return;
+                }
+                replica.disownOrigin(); // any later checkpoint waits for the record
+                wal.append(
+                    RecordType.DETACH,
+                    replica.info().number(),
+                    new byte[0],
+                    new byte[0],
+                    last -> {
+                      if (last == null && byChunk.get(chunk) == replica) {
+                        replica.detached();
+                      }
+                      done.completed(last);
+                    });
+              });
+            });
   }
 
   /** Replaces the names of the replica's snapshots, and completes when that is durable. */
@@ -342,6 +382,7 @@ public final class Disk {
         new byte[0],
         error -> {
           if (error == null) {
+            volumeUse.changed(chunk.volume(), -replica.blocks().allocatedBlocks());
             replica.blocks().releaseAll();
           }
           done.completed(error);

@@ -121,7 +121,9 @@ class StorageCodecTest {
               1040,
               List.of(REPORT),
               METRICS),
-          new NodeHeartbeatReply(1, 4, List.of(MEMBER)));
+          new DiskShares(2, 90, 50, Map.of(1L, 40L, 7L, 50L), List.of(7L)),
+          new NodeHeartbeatReply(1, 4, List.of(MEMBER), true),
+          new NodeHeartbeatReply(1, 4, List.of(MEMBER), false));
 
   private final StorageCodec codec = new StorageCodec();
 

@@ -128,6 +128,20 @@ final class DiskEvacuation {
     return watch != null && watch.shedding;
   }
 
+  /**
+   * Whether the volumes on the disk are using their headroom, even without the leaving replicas.
+   */
+  boolean crowded(int node) {
+    DiskRecord watch = watches.get(node);
+    return watch != null && watch.freeBytes < parts.shares().heldBackBytes(node);
+  }
+
+  /** Whether the node could add these bytes without using the headroom of its volumes. */
+  boolean keepsShares(Placement.Candidate candidate, long bytes) {
+    return parts.shares().isEmpty()
+        || candidate.freeBytes() - bytes >= parts.shares().heldBackBytes(candidate.node());
+  }
+
   /** Whether the disk was recently failing or slow. It is then the last choice as a target. */
   boolean coolingDown(int node) {
     DiskRecord watch = watches.get(node);
@@ -138,14 +152,16 @@ final class DiskEvacuation {
    * Whether the node could add these bytes and keep as much free space as a full disk must regain.
    */
   boolean hasHeadroom(Placement.Candidate candidate, long bytes) {
-    return candidate.freeBytes() - bytes >= 2 * reserveBytes(candidate.totalBytes());
+    return candidate.freeBytes() - bytes >= 2 * reserveBytes(candidate.totalBytes())
+        && keepsShares(candidate, bytes);
   }
 
   /** Whether the target would still have the larger share of free space after the move. */
   boolean improves(int source, Placement.Candidate target, long bytes) {
     DiskRecord from = watches.get(source);
-    return share(target.freeBytes() - bytes, target.totalBytes())
-        >= share(from.freeBytes + bytes, from.totalBytes);
+    return keepsShares(target, bytes)
+        && share(target.freeBytes() - bytes, target.totalBytes())
+            >= share(from.freeBytes + bytes, from.totalBytes);
   }
 
   private static double share(long bytes, long of) {

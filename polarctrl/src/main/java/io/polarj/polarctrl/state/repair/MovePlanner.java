@@ -4,7 +4,6 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.polarctrl.config.MoveSettings;
 import io.polarj.polarctrl.state.node.ChunkHealth;
 import io.polarj.polarctrl.state.node.NodeTable;
-import io.polarj.polarctrl.state.node.ReportTable;
 import io.polarj.polarctrl.state.placement.DomainOverlap;
 import io.polarj.polarctrl.state.placement.FailureDomain;
 import io.polarj.polarctrl.state.placement.Placement;
@@ -56,8 +55,7 @@ public final class MovePlanner {
   private static final Comparator<Need> URGENCY =
       Comparator.comparing((Need need) -> need.kind().protects() ? PlanKind.REPAIR : need.kind())
           .thenComparingInt(need -> need.chunk().margin())
-          .thenComparingInt(need -> need.chunk().healthy().size())
-          .thenComparing(Need::id);
+          .thenComparingInt(need -> need.chunk().healthy().size());
 
   private final ControlParts parts;
   private final Clock clock;
@@ -66,6 +64,7 @@ public final class MovePlanner {
   private final OrphanTable orphans;
   private final LeaderBalancer leaders;
   private final DiskEvacuation evacuation;
+  private final CopySizes copies;
   private final Placement placement;
   private final MoveSettings settings;
   private final CheckSchedule schedule = new CheckSchedule();
@@ -89,6 +88,7 @@ public final class MovePlanner {
     this.orphans = orphans;
     this.leaders = leaders;
     this.evacuation = new DiskEvacuation(parts, plans);
+    this.copies = new CopySizes(parts);
     this.settings = parts.settings().moves();
     this.placement = new Placement(settings.sharedHosts());
   }
@@ -199,7 +199,7 @@ public final class MovePlanner {
         int before = needs.size();
         need(chunk, needs);
         orphans.findStrays(chunk, nowNanos);
-        if (needs.size() == before && allHealthy(chunk)) {
+        if (needs.size() == before && allHealthy(chunk) && !copies.expands(chunk.chunk())) {
           movable.add(chunk);
         }
       } else {
@@ -207,15 +207,16 @@ public final class MovePlanner {
       }
     }
     for (NodeTable.Node node : parts.nodes().all()) {
-      if (evacuation.full(node.number())) {
+      boolean full = evacuation.full(node.number());
+      if (full || evacuation.crowded(node.number())) {
         Need need = shed(node.number(), movable, targets);
-        if (need != null) {
+        if (need != null && (full || target(need, targets) != 0)) {
           needs.add(need);
           movable.remove(need.chunk());
         }
       }
     }
-    needs.sort(URGENCY);
+    needs.sort(URGENCY.thenComparing(need -> copies.expands(need.id())).thenComparing(Need::id));
     return needs;
   }
 
@@ -436,9 +437,10 @@ public final class MovePlanner {
 
   private boolean hasSpace(
       ChunkHealth.Assessment chunk, Placement.Candidate candidate, long moreBytes) {
-    long needed = chunk.leader().report().allocatedBlocks() << 16;
+    long needed = copies.bytes(chunk.chunk()) + incomingBytes(candidate.node()) - moreBytes;
     long reserve = candidate.totalBytes() / 100 * settings.reservePercent();
-    return candidate.freeBytes() + moreBytes - incomingBytes(candidate.node()) - reserve >= needed;
+    return candidate.freeBytes() - reserve >= needed
+        && (!copies.expands(chunk.chunk()) || evacuation.keepsShares(candidate, needed));
   }
 
   /** Whether a target exists if the replica on that node is deleted first. */
@@ -459,9 +461,8 @@ public final class MovePlanner {
   private long incomingBytes(int node) {
     long bytes = 0;
     for (PlanTable.Plan plan : plans.open()) {
-      ReportTable.Leader leader = parts.reports().leader(plan.stored().chunk());
-      if (plan.stored().target() == node && leader != null) {
-        bytes += (leader.report().allocatedBlocks() << 16) * (100 - plan.percent) / 100;
+      if (plan.stored().target() == node) {
+        bytes += copies.bytes(plan.stored().chunk()) * (100 - plan.percent) / 100;
       }
     }
     return bytes;
@@ -567,6 +568,7 @@ public final class MovePlanner {
               && allHealthy(chunk)
               && chunk.voters().contains(from.node())
               && !chunk.voters().contains(to.node())
+              && !copies.expands(chunk.chunk())
               && fits(chunk, to)
               && evacuation.hasHeadroom(to, chunk.leader().report().allocatedBlocks() << 16)
               && placement.best(List.of(to), List.of(), domains(chunk.voters(), from.node()))

@@ -6,6 +6,7 @@ import io.polarj.polarctrl.state.node.ChunkHealth;
 import io.polarj.polarctrl.state.node.ControlCalls;
 import io.polarj.polarctrl.state.node.NodeTable;
 import io.polarj.polarctrl.state.node.ReportTable;
+import io.polarj.polarctrl.state.node.ShareTable;
 import io.polarj.polarctrl.store.CtrlStore;
 
 /** The components that the rest of the control plane builds on. */
@@ -15,6 +16,7 @@ public record ControlParts(
     CtrlStore store,
     NodeTable nodes,
     ReportTable reports,
+    ShareTable shares,
     ChunkHealth health,
     ControlCalls calls,
     VolumeTable volumes,

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes a volume's temporary snapshots when full disks refuse its writer's overwrites. Under a
- * snapshot, even redo needs new blocks, so no statement could free space until the backup has
- * ended. A snapshot that has a clone is kept.
+ * Deletes a volume's temporary snapshots when full disks, or its used-up share of them, refuse its
+ * writer's overwrites. Under a snapshot, even redo needs new blocks, so no statement could free
+ * space until the backup has ended. A snapshot that has a clone is kept.
  */
 public final class TemporarySnapshots {
   private static final Logger LOG = LoggerFactory.getLogger(TemporarySnapshots.class);
@@ -29,14 +29,16 @@ public final class TemporarySnapshots {
   }
 
   public void tick(long nowNanos) {
-    if (!anyDiskIsFull(nowNanos)) {
+    boolean full = anyDiskIsFull(nowNanos);
+    if (!full && parts.shares().isEmpty()) {
       return;
     }
     for (ServiceStatus status : services.status(nowNanos)) {
       Volume volume = parts.volumes().find(status.service().volume());
       if (status.live()
           && volume != null
-          && status.service().details().containsKey(ServiceInfo.OVERWRITES_REFUSED)) {
+          && status.service().details().containsKey(ServiceInfo.OVERWRITES_REFUSED)
+          && (full || parts.shares().usedUp(volume.info.id()))) {
         deleteOne(volume.info.name(), nowNanos);
       }
     }

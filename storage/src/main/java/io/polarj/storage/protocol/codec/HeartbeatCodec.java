@@ -19,6 +19,7 @@ import io.polarj.platform.net.MessageReader;
 import io.polarj.platform.net.MessageWriter;
 import io.polarj.storage.protocol.ChunkReport;
 import io.polarj.storage.protocol.ChunkRole;
+import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.IoCounters;
 import io.polarj.storage.protocol.NodeHeartbeat;
@@ -26,8 +27,14 @@ import io.polarj.storage.protocol.SnapshotReport;
 import io.polarj.storage.protocol.StorageLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Encodes {@link NodeHeartbeat} and its chunk reports, with fields in record order. */
+/**
+ * Encodes {@link NodeHeartbeat}, its chunk reports and {@link DiskShares}, with fields in record
+ * order.
+ */
 final class HeartbeatCodec {
   private static final int REPORT_MIN_BYTES =
       12 + 8 + 1 + 8 + 4 + 5 * 8 + 44 + 2 * 4 + 2 * 8 + 2 * 4 + 6 * 8 + 4;
@@ -112,6 +119,31 @@ final class HeartbeatCodec {
         maxChunks,
         reports,
         MetricsCodec.metrics(in));
+  }
+
+  static void put(MessageWriter out, DiskShares m) {
+    out.putInt(m.node()).putLong(m.freeBlocks()).putLong(m.headroomBlocks());
+    out.putInt(m.allowances().size());
+    m.allowances().forEach((volume, blocks) -> out.putLong(volume).putLong(blocks));
+    out.putInt(m.heavyWriters().size());
+    m.heavyWriters().forEach(out::putLong);
+  }
+
+  static DiskShares shares(MessageReader in) {
+    return new DiskShares(
+        in.getInt(),
+        in.getLong(),
+        in.getLong(),
+        allowances(in),
+        Stream.generate(in::getLong).limit(in.getCount(Long.BYTES)).toList());
+  }
+
+  private static Map<Long, Long> allowances(MessageReader in) {
+    Map<Long, Long> allowances = new TreeMap<>();
+    for (int left = in.getCount(2 * Long.BYTES); left > 0; left--) {
+      allowances.put(in.getLong(), in.getLong());
+    }
+    return allowances;
   }
 
   private static void putCounters(MessageWriter out, IoCounters io) {

@@ -29,6 +29,7 @@ import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.DeleteChunk;
 import io.polarj.storage.protocol.DetachChunk;
 import io.polarj.storage.protocol.DiscardRequest;
+import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.FenceEpoch;
 import io.polarj.storage.protocol.FollowerRead;
 import io.polarj.storage.protocol.GrowDisk;
@@ -86,6 +87,8 @@ public final class StorageCodec implements MessageCodec {
   private static final int READ_INDEX_REQUEST = TYPE_BASE + 52;
   private static final int READ_INDEX_REPLY = TYPE_BASE + 53;
   private static final int FOLLOWER_READ = TYPE_BASE + 54;
+  private static final int SHARED_HEARTBEAT_REPLY = TYPE_BASE + 55;
+  private static final int DISK_SHARES = TYPE_BASE + 56;
 
   @Override
   public boolean handles(Class<? extends Message> type) {
@@ -259,7 +262,11 @@ public final class StorageCodec implements MessageCodec {
       case NodeHeartbeatReply m -> {
         out.putLong(m.clusterId()).putLong(m.beat());
         putMembers(out, m.nodes());
-        yield NODE_HEARTBEAT_REPLY;
+        yield m.shared() ? SHARED_HEARTBEAT_REPLY : NODE_HEARTBEAT_REPLY;
+      }
+      case DiskShares m -> {
+        HeartbeatCodec.put(out, m);
+        yield DISK_SHARES;
       }
     };
   }
@@ -383,8 +390,13 @@ public final class StorageCodec implements MessageCodec {
       case CONTROL_REPLY ->
           new ControlReply(in.getLong(), in.getInt(), chunk(in), status(in), in.getInt(), text(in));
       case NODE_HEARTBEAT -> HeartbeatCodec.heartbeat(in);
-      case NODE_HEARTBEAT_REPLY ->
-          new NodeHeartbeatReply(in.getLong(), in.getLong(), members(in, StorageLimits.MAX_NODES));
+      case DISK_SHARES -> HeartbeatCodec.shares(in);
+      case NODE_HEARTBEAT_REPLY, SHARED_HEARTBEAT_REPLY ->
+          new NodeHeartbeatReply(
+              in.getLong(),
+              in.getLong(),
+              members(in, StorageLimits.MAX_NODES),
+              typeId == SHARED_HEARTBEAT_REPLY);
       default -> throw new MalformedMessageException("unknown storage message type " + typeId);
     };
   }
