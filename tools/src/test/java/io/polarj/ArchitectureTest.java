@@ -475,6 +475,37 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  /** All instances run as one Unix user, so each way from SQL to the host needs a limit (I4). */
+  @Test
+  void onlyListedClassesLetSqlReachTheHost() {
+    String allowed =
+        String.join(
+            "|",
+            // Below secure_file_priv.
+            "ServerFiles|IntoFilePlan",
+            // In places that only the settings choose.
+            "AuditFiles|SlowQueryLog",
+            // With a password that the statement gives, and without files if the server is
+            // confined.
+            "BinlogConnection|SourceTls");
+    noClasses()
+        .that()
+        .resideInAnyPackage(everythingIn("sql"), everythingIn("binlog"))
+        .and()
+        .haveNameNotMatching(named(allowed))
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "files, programs, connections or the environment",
+                access ->
+                    (access.getTargetOwner().getName() + "." + access.getName())
+                        .matches(
+                            ".*\\.(Files|PrivateFiles|ProcessBuilder|URL|HttpClient|DriverManager)\\..*"
+                                + "|java\\.io\\.(RandomAccess)?File\\w*\\.<init>|java\\.net\\.Socket\\.<init>"
+                                + "|java\\.nio\\..*Channel\\.open|java\\.lang\\.(Runtime\\.exec|System\\.getenv)")))
+        .check(CLASSES);
+  }
+
   @Test
   void everyListenerPausesAfterAFailedAccept() {
     noClasses()

@@ -135,6 +135,11 @@ public final class BinlogFollower implements ReplicaControl {
   }
 
   private void changeSource(Map<Option, String> options) {
+    String authority = options.getOrDefault(Option.SSL_CA, "");
+    if (engine.server().confined() && !authority.isEmpty() && !SourceTls.isInline(authority)) {
+      throw SqlError.WRONG_ARGUMENTS.with(
+          "SOURCE_SSL_CA; an instance cannot read the host's files, so give the PEM text itself");
+    }
     Channel changed = channel.with(options);
     SourcePosition position = position();
     boolean explicit = options.containsKey(Option.LOG_FILE) || options.containsKey(Option.LOG_POS);

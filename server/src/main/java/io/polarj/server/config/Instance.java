@@ -27,6 +27,11 @@ public record Instance(String name, Optional<InstanceRecord> record) {
     return name.equals(ClusterIdentity.VOLUME);
   }
 
+  /** Whether it is for a team of its own. A branch has the users and files of the default one. */
+  public boolean isConfined() {
+    return !isDefault() && !name.startsWith(BRANCH_PREFIX);
+  }
+
   /** The record, if PolarCtrl has it. The instance then has a block of ports. */
   public Optional<InstanceRecord> registered() {
     return record.filter(it -> !it.isLocal());

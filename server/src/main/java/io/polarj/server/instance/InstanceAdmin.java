@@ -139,6 +139,7 @@ final class InstanceAdmin implements AutoCloseable {
   /** Refuses settings with which the instance could not start, or would harm another. */
   Settings checkedSettings(InstanceRecord record) {
     Settings own = settings.forInstance(record);
+    FileAccess.requireSeparate(data, record, own);
     cluster.hosts().reportReplicas(own.get(ClientKeys.PROXY_REPORT_REPLICAS));
     for (String location : BackupTargets.configuredLocations(own)) {
       TargetUsers.requireExclusive(data, directory(record.name()).path(), location);

@@ -107,6 +107,10 @@ public final class InstanceCommand {
                 ? new InstanceRestore(admin, backups.get(), restore).run(name, spec)
                 : new InstanceCreation(admin).empty(name, spec));
       }
+      if (admin.settings().users().containsValue("")) {
+        System.out.println(
+            "warning: root or another configured user has no password, so the instances are not protected from each other; set it in polarj.conf");
+      }
     }
   }
 

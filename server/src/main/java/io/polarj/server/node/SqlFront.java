@@ -11,6 +11,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.DatabaseKeys;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.LogKeys;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.ReplicaKeys;
@@ -63,7 +64,7 @@ final class SqlFront {
     this.node = node;
     sessions = new SessionRegistry(audit);
     Settings settings = node.settings();
-    accounts = Accounts.of(settings.users());
+    accounts = Accounts.of(settings.users()).sharedWhile(this::sharesPasswords);
     binlog = new BinlogSetup(settings, globals);
     retention = new RetentionSetup(settings, globals);
     tls = SqlTls.forClients(settings);
@@ -119,6 +120,13 @@ final class SqlFront {
       globals.define("ssl_ca", settings.get(ClientKeys.TLS_CLIENT_CA));
     }
     globals.define("require_secure_transport", settings.get(ClientKeys.REQUIRE_SECURE_TRANSPORT));
+  }
+
+  /** A cluster with nothing but branches keeps showing its hashes in the default instance. */
+  private boolean sharesPasswords() {
+    return !node.cluster().instance().isDefault()
+        || !InstanceDirectory.list(node.dataDirectory()).stream()
+            .allMatch(InstanceDirectory::isBranch);
   }
 
   GlobalVariables globals() {
@@ -205,6 +213,11 @@ final class SqlFront {
           @Override
           public boolean standbysNeedCertificate() {
             return standbyTls != null;
+          }
+
+          @Override
+          public boolean confined() {
+            return node.cluster().instance().isConfined();
           }
 
           @Override

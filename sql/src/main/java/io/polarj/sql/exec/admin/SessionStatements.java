@@ -41,7 +41,7 @@ public final class SessionStatements {
         new FlashbackStatement(engine, session).run(flashback.tables(), time, sink);
       }
       case SessionCommand.Standby request ->
-          StandbyStatement.run(request, engine.server(), session.security().tls(), sink);
+          StandbyStatement.run(request, engine.server(), session.security(), sink);
       case SessionCommand.XaRecover recover ->
           XaStatements.list(session.xa().recover(), recover.hex(), sink);
       default -> {

@@ -6,7 +6,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.parse.ast.SessionCommand;
-import io.polarj.sql.session.ClientTls;
+import io.polarj.sql.session.SessionSecurity;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
@@ -22,8 +22,13 @@ final class StandbyStatement {
   private StandbyStatement() {}
 
   static void run(
-      SessionCommand.Standby request, ServerInfo server, ClientTls client, ResultSink sink) {
-    if (server.standbysNeedCertificate() && !client.clusterPeer()) {
+      SessionCommand.Standby request, ServerInfo server, SessionSecurity client, ResultSink sink) {
+    if (server.confined() && !client.isConfigured(client.loginAccount())) {
+      throw new SqlException(
+          SqlError.SPECIFIC_ACCESS_DENIED,
+          "Access denied; an instance takes STANDBY requests only from a login as root");
+    }
+    if (server.standbysNeedCertificate() && !client.tls().clusterPeer()) {
       throw new SqlException(
           SqlError.SPECIFIC_ACCESS_DENIED,
           "Access denied; a standby of this cluster needs a certificate from its authority (see"

@@ -9,13 +9,17 @@ import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Authenticates the users of the settings file and the accounts in the catalog. Immutable. */
 public final class Accounts {
   private final Map<String, Credentials> configured;
 
-  private Accounts(Map<String, Credentials> configured) {
+  private final BooleanSupplier shared;
+
+  private Accounts(Map<String, Credentials> configured, BooleanSupplier shared) {
+    this.shared = shared;
     this.configured = configured;
   }
 
@@ -25,7 +29,13 @@ public final class Accounts {
         passwords.keySet().stream()
             .collect(
                 Collectors.toUnmodifiableMap(
-                    user -> user, user -> Credentials.of(passwords.get(user)))));
+                    user -> user, user -> Credentials.of(passwords.get(user)))),
+        () -> false);
+  }
+
+  /** The same users, whose passwords also open other databases while the condition holds. */
+  public Accounts sharedWhile(BooleanSupplier condition) {
+    return new Accounts(configured, condition);
   }
 
   /** A fresh challenge. */
@@ -37,9 +47,15 @@ public final class Accounts {
     return configured.keySet();
   }
 
-  /** The verifiers of a user of the settings file. */
+  /**
+   * The verifiers that statements see for a user of the settings file. Those of a shared password
+   * never reach a session, whatever its account, since root can be made to run another's trigger.
+   */
   public Credentials configuredCredentials(String user) {
-    return configured.get(user);
+    Credentials credentials = configured.get(user);
+    return shared.getAsBoolean() && !Credentials.NONE.equals(credentials)
+        ? Credentials.UNKNOWN
+        : credentials;
   }
 
   public static String hostName(InetAddress client) {
