@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.server.admin.VolumeAdmin;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
@@ -240,6 +241,9 @@ class BackupClusterTest {
 
       assertThat(tool(data, "branch", "create", "trial", "--port", port).err()).contains("exists");
       assertThat(tool(data, "branch", "create", "other", "--port", port).err()).contains("taken");
+      assertThat(InstanceDirectory.records(data))
+          .singleElement()
+          .matches(it -> !it.isLocal() && !it.spec().hasBlock(), "takes no further port");
       assertThat(tool(data, "branch", "delete", "..").err()).contains("a branch name");
       assertThat(tool(data, "branch", "list").out())
           .contains("trial", port, "running")

@@ -260,6 +260,9 @@ final class InstanceClusterTest {
         SqlSession branch = connect(port + 50, "root")) {
       assertThat(branch.run(MARKER)).isEqualTo("db");
       mark("branch-old");
+      assertThat(spec("branch-old").hasBlock()).isFalse();
+      run("instance set branch-old --replicas 1 --set proxy=on");
+      assertEveryPortLeadsTo("branch-old");
       run("instance create child --from branch-old");
     }
     Directories.delete(data.resolve("polarctrl"));

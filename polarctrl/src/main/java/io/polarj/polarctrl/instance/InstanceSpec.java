@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * What an operator has chosen for an instance.
  *
  * @param hosts the names of the hosts that run its nodes
- * @param firstPort the first of its {@link #PORTS} ports, which are the same on all hosts
+ * @param firstPort the first of its {@link #PORTS} ports, which are the same on all hosts; or 0
  * @param ownPort replaces {@code firstPort} as the primary's port, on its own hosts only; or 0
  * @param settings the values that differ from the pool's
  */
@@ -34,13 +34,18 @@ public record InstanceSpec(
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
   }
 
+  /** Without a block, it has one node and no port but its own, like a branch of release 0.5. */
+  public boolean hasBlock() {
+    return firstPort != 0;
+  }
+
   public int primaryPort() {
     return ownPort == 0 ? firstPort : ownPort;
   }
 
   /** Leads to a replica, or without one to the primary in read-only mode. */
   public int readPort() {
-    return firstPort + 1;
+    return hasBlock() ? firstPort + 1 : ownPort;
   }
 
   public int proxyPort() {
@@ -49,7 +54,7 @@ public record InstanceSpec(
 
   /** The replication port of a host's node, numbered from 0. */
   public int nodePort(int index) {
-    return firstPort + NODE_PORTS + index;
+    return hasBlock() ? firstPort + NODE_PORTS + index : 0;
   }
 
   /** Each of several hosts runs one node, whose replication and link ports precede this one. */
@@ -58,7 +63,7 @@ public record InstanceSpec(
   }
 
   public boolean inBlock(int port) {
-    return firstPort != 0 && port >= firstPort && port < firstPort + PORTS;
+    return hasBlock() && port >= firstPort && port < firstPort + PORTS;
   }
 
   public boolean sharesPortWith(InstanceSpec other) {

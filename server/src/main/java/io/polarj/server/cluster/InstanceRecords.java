@@ -17,6 +17,7 @@ import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.PortRange;
 import io.polarj.server.config.Settings;
@@ -129,13 +130,13 @@ public final class InstanceRecords {
 
   /** Gives the record a block of ports, and stores it. Another command may take the block first. */
   public InstanceRecord create(InstanceRecord record) {
-    InstanceRecord placed = withFreePorts(record);
+    InstanceRecord placed = withInitialPorts(record);
     try {
       return ctrl.instances(id -> new InstanceRequest.Create(id, placed))
           .withId(record.id())
           .orElseThrow();
     } catch (IOException e) {
-      if (hasStatus(e, CtrlStatus.ALREADY_EXISTS) && !withFreePorts(record).equals(placed)) {
+      if (hasStatus(e, CtrlStatus.ALREADY_EXISTS) && !withInitialPorts(record).equals(placed)) {
         return create(record);
       }
       throw refused(e);
@@ -199,7 +200,20 @@ public final class InstanceRecords {
     InstanceOrigin origin =
         InstanceOrigin.cloneOf(known.parent(), parent, known.family())
             .withSnapshot(volume.parent() == parent ? volume.parentSnapshot() : known.snapshot());
-    return withFreePorts(local.withStorage(origin, volume.id()).next(local.state()));
+    return withInitialPorts(local.withStorage(origin, volume.id()).next(local.state()));
+  }
+
+  /** The default range may belong to another cluster, which a branch of release 0.5 left alone. */
+  private InstanceRecord withInitialPorts(InstanceRecord record) {
+    return record.name().startsWith(Instance.BRANCH_PREFIX)
+            && settings.get(ClientKeys.INSTANCE_PORTS).isEmpty()
+        ? record
+        : withBlock(record);
+  }
+
+  /** Chooses a block of ports unless the record has one. Stores nothing. */
+  public InstanceRecord withBlock(InstanceRecord record) {
+    return record.spec().hasBlock() ? record : withFreePorts(record);
   }
 
   private InstanceRecord withFreePorts(InstanceRecord record) {

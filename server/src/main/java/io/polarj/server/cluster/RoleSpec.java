@@ -118,7 +118,7 @@ public sealed interface RoleSpec {
     public static Node of(InstanceRecord instance, String name) {
       int number = NodeSpec.numberOf(name);
       int primaryPort = instance.spec().primaryPort();
-      int readPort = instance.isLocal() ? primaryPort : instance.spec().readPort();
+      int readPort = instance.spec().readPort();
       return new Node(
           new NodeSpec(name, number, number == 0 ? primaryPort : readPort, primaryPort, true),
           readPort,

@@ -39,7 +39,7 @@ public final class ClientKeys {
           "instance.ports",
           PortRange.OR_EMPTY,
           "",
-          "Range from which each new instance or branch gets ten ports. If empty, the 1,000 ports from the cluster's first port plus 200.");
+          "Range from which each new instance gets ten ports. If empty, the 1,000 ports from the cluster's first port plus 200. A new branch gets them only if this is set.");
   public static final Setting<Integer> MAX_CONNECTIONS =
       SUBJECT.declare(
           "max.connections",

@@ -32,12 +32,17 @@ public record Instance(String name, Optional<InstanceRecord> record) {
     return !isDefault() && !name.startsWith(BRANCH_PREFIX);
   }
 
-  /** The record, if PolarCtrl has it. The instance then has a block of ports. */
+  /** The record, if PolarCtrl has it. */
   public Optional<InstanceRecord> registered() {
     return record.filter(it -> !it.isLocal());
   }
 
-  /** Whether its node has no internal port and sends no reports, which release 0.5 would mix up. */
+  /** Whether its nodes listen for replicas, proxies, relays and the console. */
+  public boolean hasNodePorts() {
+    return isDefault() || record.filter(it -> it.spec().hasBlock()).isPresent();
+  }
+
+  /** Whether its node sends no reports, which release 0.5 would mix up. */
   public boolean isLocal() {
     return !isDefault() && registered().isEmpty();
   }

@@ -68,7 +68,9 @@ final class DatabaseMetrics {
         "1 if the instance should take writes and does not, or a host cannot run it",
         database,
         instance.failing() ? 1 : 0);
-    instance.nodes().forEach(node -> add(node, database));
+    if (instance.record().spec().hasBlock()) {
+      instance.nodes().forEach(node -> add(node, database));
+    }
   }
 
   private void add(DatabaseProbe.Node node, Labels database) {

@@ -127,7 +127,7 @@ final class DatabaseProbe implements AutoCloseable {
     TopologyView now = view;
     Map<String, CompletableFuture<Reply>> replies = new HashMap<>();
     for (Member member : now.topology().members()) {
-      if (now.states().containsKey(member.name())) {
+      if (cluster.instance().hasNodePorts() && now.states().containsKey(member.name())) {
         replies.put(member.name(), ask(member, MonitorCodec.ReadSnapshot::new));
       }
     }

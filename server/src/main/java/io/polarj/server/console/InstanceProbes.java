@@ -64,7 +64,8 @@ final class InstanceProbes implements AutoCloseable {
     List<CompletableFuture<Reading>> readings = new ArrayList<>();
     for (InstanceRecord record : records) {
       if (record.state() == InstanceState.RUNNING) {
-        String key = record.scope() + ":" + record.spec().primaryPort();
+        String key =
+            record.scope() + ":" + record.spec().primaryPort() + ":" + record.spec().firstPort();
         ClusterIdentity cluster = pool.forInstance(record);
         DatabaseProbe probe =
             probes.computeIfAbsent(

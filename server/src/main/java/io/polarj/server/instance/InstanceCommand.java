@@ -229,7 +229,7 @@ public final class InstanceCommand {
                 .checkedSettings(next)
                 .warnings()
                 .forEach(line -> System.err.println("warning: " + line));
-            return next;
+            return admin.records().withBlock(next);
           });
       System.out.println("changed instance " + target.name);
     }

@@ -96,7 +96,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     front = new SqlFront(node, audit.log());
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
-    if (!cluster.instance().isLocal()) {
+    if (cluster.instance().hasNodePorts()) {
       port.listen(
           node.replicationAddress(),
           new MonitorService(node.loop(), this::currentServer, this::writtenVolume));
@@ -151,7 +151,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   /** Joins the cluster and waits until the node serves in either role. */
   public void join() {
     audit.start();
-    if (!node.cluster().instance().isLocal() && Epoll.isAvailable()) {
+    if (node.cluster().instance().hasNodePorts() && Epoll.isAvailable()) {
       LinkServer links =
           new LinkServer(
               () -> accepts(Endpoint.PRIMARY) ? server(Endpoint.PRIMARY) : null,

@@ -121,7 +121,7 @@ public final class Networks {
   /** The protection of relayed clients and proxy links; empty if they never leave this host. */
   public Optional<MutualTls> relayTls() {
     Instance instance = cluster.instance();
-    if (instance.isLocal()) {
+    if (!instance.hasNodePorts()) {
       return Optional.empty();
     }
     Optional<MutualTls> host = cluster.hosts().relayTls(tls);
