@@ -79,9 +79,11 @@ class BackupSchedulerTest {
     assertThat(scheduler.details())
         .containsEntry("backup_age_seconds", "21599")
         .containsOnlyKeys("backup_age_seconds", "backup_next", "backup_verify_age_seconds");
+    assertThat(scheduler.idleUntilMillis()).isEqualTo(clock.wallMillis() + 1);
     assertThat(runAfter(1)).containsExactly(CREATE, PRUNE);
 
     clock.advance(3 * WEEK);
+    assertThat(scheduler.idleUntilMillis()).isZero();
     assertThat(scheduler.details()).containsKey("backup_overdue");
     assertThat(runAfter(0)).containsExactly(CREATE, PRUNE, VERIFY);
     assertThat(Manifest.keys(target)).hasSize(1);

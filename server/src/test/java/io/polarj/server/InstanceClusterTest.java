@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.instance.InstanceSpec;
+import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.polarctrl.protocol.InstanceRequest;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.RoleHosting;
 import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.standby.SiteClient;
@@ -170,7 +174,9 @@ final class InstanceClusterTest {
       refused(line, "belongs to the instance");
     }
     refused("branch create b --port " + spec("copy").primaryPort(), "taken by instance copy");
+    run("instance set copy --set proxy=off --set instance.sleep.after=1s");
     run("instance start copy");
+    awaitState("copy", InstanceState.SLEEPING);
     assertThat(sql("copy", MARKER)).isEqualTo("copy");
     run("instance delete copy --purge");
     assertThat(run("instance list") + run("ctl volumes") + run("ctl snapshot list shop"))
@@ -195,6 +201,79 @@ final class InstanceClusterTest {
         assertEveryPortLeadsTo("shop");
         assertThat(neighbour.run(MARKER)).isEqualTo("other");
       }
+    }
+  }
+
+  private InstanceRecord awaitState(String name, InstanceState state) {
+    InstanceDirectory directory = new InstanceDirectory(data, name);
+    LongWait.until(name + " " + state, () -> directory.read().orElseThrow().state() == state);
+    return directory.read().orElseThrow();
+  }
+
+  @Test
+  @Tag("nightly")
+  void aSleepingInstanceHasNoProcessAndWakesOnEachPort() throws Exception {
+    try (Cluster _ = start(RoleHosting.PROCESSES)) {
+      run("instance create shop --set instance.sleep.after=1s");
+      mark("shop");
+      for (int each : List.of(spec("shop").primaryPort(), spec("shop").readPort())) {
+        awaitState("shop", InstanceState.SLEEPING);
+        assertThat(ProcessHandle.current().children())
+            .noneMatch(child ->
+                List.of(child.info().arguments().orElse(new String[0]))
+                    .contains(data.resolve("instances/shop").toString()));
+        assertThat(run("status --instance shop")).startsWith("sleeping");
+        try (SqlSession sql = connect(each, "root")) {
+          assertThat(sql.run(MARKER)).isEqualTo("shop");
+        }
+      }
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void sleepMissesNoClientEventOrBackup() throws Exception {
+    try (Cluster _ = start(RoleHosting.THREADS);
+        CtlClient admin = CtlClient.local(data)) {
+      run(
+          "instance create shop --set instance.sleep.after=1s --set backup.archive="
+              + root.resolve("backups"));
+      mark("shop");
+      for (String state : List.of("QUIESCING|SLEEPING", "SLEEPING")) {
+        // PolarCtrl has each state before the host has acted on it.
+        try (RemoteCtrl ctrl = RemoteCtrl.open(data)) {
+          LongWait.until(
+              state,
+              () ->
+                  ctrl.ctrl()
+                      .instances(InstanceRequest.Read::new)
+                      .records()
+                      .getFirst()
+                      .state()
+                      .name()
+                      .matches(state));
+        }
+        assertThat(sql("shop", "DO SLEEP(2); " + MARKER)).isEqualTo("shop");
+      }
+
+      sql(
+          "shop",
+          "CREATE EVENT app.e ON SCHEDULE AT NOW() + INTERVAL 6 SECOND DO UPDATE app.marker SET name = 'event'");
+      long generation = awaitState("shop", InstanceState.SLEEPING).generation();
+      assertThat(admin.text("/metrics"))
+          .contains("polarj_db_instance_sleeping{database=\"shop\"} 1");
+      refused("ctl volume delete shop --yes --force", "belongs to the instance");
+      run("instance create copy --from shop");
+      assertThat(sql("copy", MARKER)).isEqualTo("event");
+      assertThat(awaitState("shop", InstanceState.SLEEPING).generation()).isEqualTo(generation);
+
+      run("instance set shop --set backup.schedule=1h --set backup.verify.period=off");
+      assertThat(awaitState("shop", InstanceState.SLEEPING).wakeMillis())
+          .isBetween(System.currentTimeMillis(), System.currentTimeMillis() + 3_600_000);
+    }
+    try (Cluster _ = start(RoleHosting.THREADS)) {
+      assertThat(run("instance list")).containsPattern("shop +sleeping");
+      assertThat(sql("shop", MARKER)).isEqualTo("event");
     }
   }
 

@@ -3,6 +3,7 @@ package io.polarj.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.polarctrl.instance.InstanceSpec;
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.RoleHosting;
@@ -123,6 +124,9 @@ final class InstanceHostsTest {
     assertEveryPortShows("pair", "pair");
 
     Objects.requireNonNull(running.remove(3)).close();
+    LongWait.until("another host", () -> !spec("lone").hosts().contains("h3"));
+    assertThat(sql(2, spec("lone").primaryPort(), "SHOW DATABASES LIKE 'marker%'"))
+        .isEqualTo("marker_first");
     run(2, "instance set lone --hosts h2");
     assertEveryPortShows("lone", "first");
     run(1, "instance delete lone --purge");
@@ -131,6 +135,16 @@ final class InstanceHostsTest {
     start(3);
     assertEveryPortShows("lone", "second");
     assertEveryPortShows("pair", "pair");
+    run(1, "instance set pair --set proxy=off --set instance.sleep.after=1s");
+    for (int host : ALL) {
+      LongWait.until(
+          "sleep",
+          () ->
+              new InstanceDirectory(data(3), "pair").read().orElseThrow().state()
+                  == InstanceState.SLEEPING);
+      assertThat(sql(host, spec("pair").firstPort() + host % 2, "SHOW DATABASES LIKE 'marker%'"))
+          .isEqualTo("marker_pair");
+    }
     run(3, "instance delete lone");
     run(3, "instance delete pair");
   }

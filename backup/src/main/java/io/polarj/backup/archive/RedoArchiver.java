@@ -166,6 +166,11 @@ public final class RedoArchiver {
         : Optional.of("gap before LSN " + archive.gapEndLsn() + "; create a new backup");
   }
 
+  /** Whether the archive has all durable redo, and no problem to report. */
+  public boolean isComplete() {
+    return lagBytes() == 0 && problem().isEmpty();
+  }
+
   private long lagBytes() {
     return Math.max(0, redo.durableLsn() - archive.archivedLsn());
   }

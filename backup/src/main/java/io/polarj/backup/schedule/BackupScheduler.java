@@ -272,6 +272,26 @@ public final class BackupScheduler {
     }
   }
 
+  /**
+   * When the next backup or verification is due; 0 while a job runs, is due or has failed.
+   * Thread-safe.
+   */
+  public long idleUntilMillis() {
+    if (reading
+        || !running.isEmpty()
+        || next().isPresent()
+        || problem().isPresent()
+        || outcome(Job.VERIFY).failed()) {
+      return 0;
+    }
+    return Math.min(
+        dueMillis(),
+        policy
+            .verifyPeriod()
+            .map(period -> outcome(Job.VERIFY).endMillis() + period.toMillis())
+            .orElse(Long.MAX_VALUE));
+  }
+
   /** The figures for {@code polarj status}. */
   public Map<String, String> details() {
     long now = clock.wallMillis();

@@ -81,7 +81,7 @@ public final class BinlogFollower implements ReplicaControl {
     return thread == null || thread.stop(limit);
   }
 
-  private boolean running() {
+  public boolean running() {
     return thread != null && thread.running();
   }
 

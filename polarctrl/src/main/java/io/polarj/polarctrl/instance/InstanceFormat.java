@@ -16,7 +16,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class InstanceFormat {
-  private static final int VERSION = 1;
+  /** Version 1 lacks the time to wake. */
+  private static final int VERSION = 2;
 
   private InstanceFormat() {}
 
@@ -39,6 +40,7 @@ public final class InstanceFormat {
         .outcomes()
         .forEach(
             (host, it) -> out.putString(host).putLong(it.generation()).putString(it.problem()));
+    out.putLong(record.wakeMillis());
     out.putInt(Hashes.crc32c(out.toByteArray(), 0, out.length()));
     return Base64.getEncoder().encodeToString(out.toByteArray());
   }
@@ -53,7 +55,8 @@ public final class InstanceFormat {
       throw new IllegalArgumentException("the record of an instance has a wrong checksum");
     }
     MessageReader in = new MessageReader(bytes, 0, length);
-    if (in.getByte() != VERSION) {
+    int version = in.getByte();
+    if (version < 1 || version > VERSION) {
       throw new IllegalArgumentException("the record of an instance needs a later release");
     }
     return new InstanceRecord(
@@ -79,7 +82,8 @@ public final class InstanceFormat {
             in.getBoolean(),
             map(in, in::getString)),
         in.getInt(),
-        map(in, () -> new InstanceRecord.Outcome(in.getLong(), in.getString())));
+        map(in, () -> new InstanceRecord.Outcome(in.getLong(), in.getString())),
+        version == 1 ? InstanceRecord.NEVER : in.getLong());
   }
 
   private static <T> Map<String, T> map(MessageReader in, Supplier<T> value) {

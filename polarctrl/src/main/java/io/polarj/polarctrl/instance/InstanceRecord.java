@@ -14,10 +14,11 @@ import org.jspecify.annotations.NullMarked;
  * @param name also the name of its volume
  * @param id random and never reused, unlike the name and the ports
  * @param revision counts PolarCtrl's saves, for compare-and-set; 0 if PolarCtrl has never had it
- * @param generation counts the operator's changes
+ * @param generation counts the changes that hosts must apply
  * @param volume the ID of its volume, or 0 until that is complete
  * @param deletedMinutes for how long PolarCtrl has run since the deletion
  * @param outcomes by the name of a host, or by {@link #STORAGE}
+ * @param wakeMillis the wall-clock time at which a sleeping instance must wake, or {@link #NEVER}
  */
 @NullMarked
 public record InstanceRecord(
@@ -30,7 +31,13 @@ public record InstanceRecord(
     long volume,
     InstanceSpec spec,
     int deletedMinutes,
-    Map<String, Outcome> outcomes) {
+    Map<String, Outcome> outcomes,
+    long wakeMillis) {
+  public static final long NEVER = Long.MAX_VALUE;
+
+  /** The time to wake of an instance that waits only for its hosts to finish stopping it. */
+  public static final long AT_ONCE = 0;
+
   /** The author of the outcome that explains why PolarCtrl cannot allocate or purge the volume. */
   public static final String STORAGE = "the storage";
 
@@ -56,7 +63,7 @@ public record InstanceRecord(
 
   public static InstanceRecord of(String name, long id, InstanceOrigin origin, InstanceSpec spec) {
     return new InstanceRecord(
-        name, id, 0, 0, InstanceState.ALLOCATING, origin, 0, spec, 0, Map.of());
+        name, id, 0, 0, InstanceState.ALLOCATING, origin, 0, spec, 0, Map.of(), NEVER);
   }
 
   /** Names its election and prefixes its reports, so that an earlier namesake can join neither. */
@@ -91,38 +98,105 @@ public record InstanceRecord(
   /** The next generation. It also restarts the retention of a deleted instance. */
   public InstanceRecord next(InstanceState nextState, InstanceSpec nextSpec) {
     return new InstanceRecord(
-        name, id, revision, generation + 1, nextState, origin, volume, nextSpec, 0, Map.of());
+        name,
+        id,
+        revision,
+        generation + 1,
+        nextState,
+        origin,
+        volume,
+        nextSpec,
+        0,
+        Map.of(),
+        NEVER);
   }
 
   public InstanceRecord next(InstanceState nextState) {
     return next(nextState, spec);
   }
 
+  /** The change that a host requests while it has a client. Returns this if none is needed. */
+  public InstanceRecord woken() {
+    return state.holdsClients() && wakeMillis != AT_ONCE ? next(InstanceState.RUNNING) : this;
+  }
+
+  /** A host's answer to this generation. A host with clients does not agree to quiesce. */
+  public InstanceRecord answered(String host, String problem, boolean hasClients) {
+    return state == InstanceState.QUIESCING && hasClients
+        ? woken()
+        : withOutcome(host, new Outcome(generation, problem));
+  }
+
+  public InstanceRecord wakingAt(long millis) {
+    return new InstanceRecord(
+        name,
+        id,
+        revision,
+        generation,
+        state,
+        origin,
+        volume,
+        spec,
+        deletedMinutes,
+        outcomes,
+        millis);
+  }
+
   /** A correction that does not supersede any later generation. */
   public InstanceRecord amended(InstanceState newState, InstanceSpec newSpec) {
     return new InstanceRecord(
-        name, id, revision, generation, newState, origin, volume, newSpec, 0, outcomes);
+        name, id, revision, generation, newState, origin, volume, newSpec, 0, outcomes, wakeMillis);
   }
 
   public InstanceRecord withRevision(long number) {
     return new InstanceRecord(
-        name, id, number, generation, state, origin, volume, spec, deletedMinutes, outcomes);
+        name,
+        id,
+        number,
+        generation,
+        state,
+        origin,
+        volume,
+        spec,
+        deletedMinutes,
+        outcomes,
+        wakeMillis);
   }
 
   public InstanceRecord withStorage(InstanceOrigin from, long volumeId) {
     return new InstanceRecord(
-        name, id, revision, generation, state, from, volumeId, spec, deletedMinutes, outcomes);
+        name,
+        id,
+        revision,
+        generation,
+        state,
+        from,
+        volumeId,
+        spec,
+        deletedMinutes,
+        outcomes,
+        wakeMillis);
   }
 
   public InstanceRecord withDeletedMinutes(int minutes) {
     return new InstanceRecord(
-        name, id, revision, generation, state, origin, volume, spec, minutes, outcomes);
+        name, id, revision, generation, state, origin, volume, spec, minutes, outcomes, wakeMillis);
   }
 
   public InstanceRecord withOutcome(String author, Outcome outcome) {
     Map<String, Outcome> all = new TreeMap<>(outcomes);
     all.put(author, outcome);
     return new InstanceRecord(
-        name, id, revision, generation, state, origin, volume, spec, deletedMinutes, all);
+        name,
+        id,
+        revision,
+        generation,
+        state,
+        origin,
+        volume,
+        spec,
+        deletedMinutes,
+        all,
+        wakeMillis);
   }
 }

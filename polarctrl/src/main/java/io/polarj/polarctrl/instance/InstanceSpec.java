@@ -78,6 +78,12 @@ public record InstanceSpec(
     return new InstanceSpec(hosts, replicas, first, own, deletionProtected, settings);
   }
 
+  /** For several hosts, each of which runs one node. */
+  public InstanceSpec withHosts(List<String> names) {
+    return new InstanceSpec(
+        names, names.size() - 1, firstPort, ownPort, deletionProtected, settings);
+  }
+
   public InstanceSpec withSettings(Map<String, String> values) {
     return new InstanceSpec(hosts, replicas, firstPort, ownPort, deletionProtected, values);
   }

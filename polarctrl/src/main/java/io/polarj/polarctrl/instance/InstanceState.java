@@ -11,6 +11,10 @@ public enum InstanceState {
   /** The creating command is putting a database on the volume. No node has run yet. */
   CREATING,
   RUNNING,
+  /** The nodes are idle and still run, but the hosts hold new clients back. */
+  QUIESCING,
+  /** The hosts stop the nodes, and keep the ports open. */
+  SLEEPING,
   STOPPED,
   /** Stopped, and purged when its retention ends. */
   DELETED,
@@ -19,7 +23,17 @@ public enum InstanceState {
 
   /** Whether the volume holds a complete database. */
   public boolean hasDatabase() {
-    return this == RUNNING || this == STOPPED || this == DELETED;
+    return isStarted() || this == STOPPED || this == DELETED;
+  }
+
+  /** Whether its ports take clients. */
+  public boolean isStarted() {
+    return this == RUNNING || holdsClients();
+  }
+
+  /** Whether a client must wake it first. Only PolarCtrl enters these states. */
+  public boolean holdsClients() {
+    return this == QUIESCING || this == SLEEPING;
   }
 
   /** Whether a client may request that change. A database is purged only after its deletion. */
@@ -28,8 +42,8 @@ public enum InstanceState {
         || switch (this) {
           case ALLOCATING, PURGING -> next == PURGING;
           case CREATING -> next == RUNNING || next == PURGING;
-          case RUNNING, STOPPED -> next.hasDatabase();
-          case DELETED -> next.hasDatabase() || next == PURGING;
+          case RUNNING, QUIESCING, SLEEPING, STOPPED -> next.hasDatabase() && !next.holdsClients();
+          case DELETED -> STOPPED.mayBecome(next) || next == PURGING;
         };
   }
 

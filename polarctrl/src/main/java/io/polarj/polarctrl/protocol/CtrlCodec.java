@@ -49,6 +49,7 @@ public final class CtrlCodec implements MessageCodec {
   private static final int CHANGE_INSTANCE = TYPE_BASE + 24;
   private static final int ADOPT_INSTANCE = TYPE_BASE + 25;
   private static final int INSTANCES_REPLY = TYPE_BASE + 26;
+  private static final int HOST_HEARTBEAT = TYPE_BASE + 27;
 
   private static final int MAX_TEXT_BYTES = 1024;
   private static final int ROUTE_MIN_BYTES = 12;
@@ -132,9 +133,11 @@ public final class CtrlCodec implements MessageCodec {
         putText(out, m.scope());
         yield SCOPED_STATUS_REQUEST;
       }
-      case InstanceRequest.Read m -> {
+      case InstanceRequest.Read _ -> READ_INSTANCES;
+      case InstanceRequest.Heartbeat m -> {
         putText(out, m.host());
-        yield READ_INSTANCES;
+        out.putBoolean(m.runsNodes());
+        yield HOST_HEARTBEAT;
       }
       case InstanceRequest.Create m -> {
         putInstance(out, m.record());
@@ -196,6 +199,7 @@ public final class CtrlCodec implements MessageCodec {
         m.records().forEach(record -> putInstance(out, record));
         out.putInt(m.liveHosts().size());
         m.liveHosts().forEach(host -> putText(out, host));
+        out.putLong(m.digest());
         yield INSTANCES_REPLY;
       }
       case StatusReply m -> {
@@ -248,7 +252,8 @@ public final class CtrlCodec implements MessageCodec {
               id, in.getString(), in.getBoolean(), list(in, Integer.BYTES, MessageReader::getInt));
       case STATUS_REQUEST -> new StatusRequest(id);
       case SCOPED_STATUS_REQUEST -> new StatusRequest(id, text(in));
-      case READ_INSTANCES -> new InstanceRequest.Read(id, text(in));
+      case READ_INSTANCES -> new InstanceRequest.Read(id);
+      case HOST_HEARTBEAT -> new InstanceRequest.Heartbeat(id, text(in), in.getBoolean());
       case CREATE_INSTANCE -> new InstanceRequest.Create(id, instance(in));
       case CHANGE_INSTANCE -> new InstanceRequest.Change(id, instance(in));
       case ADOPT_INSTANCE -> new InstanceRequest.Adopt(id, instance(in));
@@ -256,7 +261,8 @@ public final class CtrlCodec implements MessageCodec {
           new InstancesReply(
               id,
               list(in, Integer.BYTES, CtrlCodec::instance),
-              list(in, Integer.BYTES, CtrlCodec::text));
+              list(in, Integer.BYTES, CtrlCodec::text),
+              in.getLong());
       case STATUS_REPLY ->
           new StatusReply(
               id,

@@ -6,8 +6,13 @@ import org.jspecify.annotations.NullMarked;
 /** A request about instances. It needs format level 0.6, since release 0.5 cannot decode it. */
 @NullMarked
 public sealed interface InstanceRequest extends CtrlRequest {
-  /** Lists the records. A supervisor names its host to show that it runs; a tool names none. */
-  record Read(long requestId, String host) implements InstanceRequest {}
+  /** Lists the records. */
+  record Read(long requestId) implements InstanceRequest {}
+
+  /**
+   * Shows that a host's supervisor runs, and whether it can run nodes. The reply has no records.
+   */
+  record Heartbeat(long requestId, String host, boolean runsNodes) implements InstanceRequest {}
 
   /** Adds a record, for which PolarCtrl then allocates a volume. */
   record Create(long requestId, InstanceRecord record) implements InstanceRequest {}

@@ -40,6 +40,9 @@ public record ServiceInfo(
   /** The detail of a writer whose redo, pages or checkpoint are refused for lack of space. */
   public static final String OVERWRITES_REFUSED = "overwrites_refused";
 
+  /** The detail of a node that may sleep: the wall-clock time of its next work, in milliseconds. */
+  public static final String IDLE_UNTIL = "idle_until";
+
   /** The state of a log node or page server that is a member of the log and works. */
   public static final String SERVING = "serving";
 

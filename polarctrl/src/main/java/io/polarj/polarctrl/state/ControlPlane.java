@@ -123,6 +123,8 @@ public final class ControlPlane {
   private final InstanceTable instances;
   private final InstanceVolumes instanceVolumes;
   private final InstanceRequests instanceRequests;
+  private final InstanceSleep instanceSleep;
+  private final InstanceRelocation instanceRelocation;
   private final Operator operator;
   private final Coordinator coordinator;
 
@@ -181,7 +183,11 @@ public final class ControlPlane {
             parts, plans, mover, planner, views, snapshots, orders, deletion, losses, survivors,
             services, logGrants, instances);
     instanceVolumes = new InstanceVolumes(instances, volumes, operator, deletion);
-    instanceRequests = new InstanceRequests(instances, volumes, instanceVolumes);
+    HostPresence hosts = new HostPresence();
+    instanceSleep = new InstanceSleep(instances, services, hosts);
+    instanceRelocation = new InstanceRelocation(instances, services, hosts);
+    instanceRequests =
+        new InstanceRequests(instances, volumes, instanceVolumes, hosts, instanceSleep);
     coordinator = new Coordinator(new ElectionStorage(volumes, instances, store, clock));
   }
 
@@ -220,6 +226,8 @@ public final class ControlPlane {
     watchers.tick(volumes, now);
     coordinator.tick();
     instanceVolumes.tick(now);
+    instanceSleep.tick(now, clock.wallMillis());
+    instanceRelocation.tick(now);
   }
 
   /** Elects the primaries of databases. */
@@ -343,6 +351,7 @@ public final class ControlPlane {
       return;
     }
     services.onHeartbeat(request.service(), now);
+    instanceSleep.onReport(request, now, clock.wallMillis());
     if (affinity.onHeartbeat(request.service())) {
       planner.expedite();
     }

@@ -12,15 +12,12 @@ import io.polarj.polarctrl.state.volume.InstanceTable;
 import io.polarj.polarctrl.state.volume.Volume;
 import io.polarj.polarctrl.state.volume.VolumeTable;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks and stores the changes that clients make to the records of instances. */
 @NullMarked
 final class InstanceRequests {
-  private static final long HOST_SILENCE_NANOS = 5_000_000_000L;
 
   /** Leaves room for the hosts' outcomes in the smallest TEXT column of the supported stores. */
   private static final int MAX_SETTINGS_CHARS = 8_000;
@@ -28,9 +25,17 @@ final class InstanceRequests {
   private final InstanceTable table;
   private final VolumeTable volumes;
   private final InstanceVolumes storage;
-  private final Map<String, Long> hostsHeardNanos = new TreeMap<>();
+  private final HostPresence hosts;
+  private final InstanceSleep sleep;
 
-  InstanceRequests(InstanceTable table, VolumeTable volumes, InstanceVolumes storage) {
+  InstanceRequests(
+      InstanceTable table,
+      VolumeTable volumes,
+      InstanceVolumes storage,
+      HostPresence hosts,
+      InstanceSleep sleep) {
+    this.hosts = hosts;
+    this.sleep = sleep;
     this.table = table;
     this.volumes = volumes;
     this.storage = storage;
@@ -39,18 +44,17 @@ final class InstanceRequests {
   /** Throws {@link RefusedException}. */
   InstancesReply answer(InstanceRequest request, long nowNanos) {
     switch (request) {
-      case InstanceRequest.Read read -> {
-        if (!read.host().isEmpty()) {
-          hostsHeardNanos.put(read.host(), nowNanos);
-        }
-      }
+      case InstanceRequest.Read _ -> {}
+      case InstanceRequest.Heartbeat beat -> hosts.heard(beat, nowNanos);
       case InstanceRequest.Create create -> create(create.record());
-      case InstanceRequest.Change change -> change(change.record());
+      case InstanceRequest.Change change -> change(change.record(), nowNanos);
       case InstanceRequest.Adopt adopt -> adopt(adopt.record());
     }
-    hostsHeardNanos.values().removeIf(heard -> nowNanos - heard > HOST_SILENCE_NANOS);
     return new InstancesReply(
-        request.requestId(), table.all(), List.copyOf(hostsHeardNanos.keySet()));
+        request.requestId(),
+        request instanceof InstanceRequest.Heartbeat ? List.of() : table.all(),
+        hosts.live(nowNanos),
+        table.digest());
   }
 
   private Optional<InstanceRecord> stored(InstanceRecord record) {
@@ -78,7 +82,7 @@ final class InstanceRequests {
             || table
                 .named(origin.parent())
                 .map(InstanceRecord::state)
-                .filter(state -> state != InstanceState.RUNNING && state != InstanceState.STOPPED)
+                .filter(state -> !state.isStarted() && state != InstanceState.STOPPED)
                 .isPresent())) {
       throw invalid(
           "instance " + origin.parent() + " is incomplete or deleted; see `polarj instance list`");
@@ -86,7 +90,7 @@ final class InstanceRequests {
     save(InstanceRecord.of(record.name(), record.id(), origin, record.spec()));
   }
 
-  private void change(InstanceRecord next) {
+  private void change(InstanceRecord next, long nowNanos) {
     String name = next.name();
     InstanceRecord old =
         stored(next)
@@ -114,11 +118,12 @@ final class InstanceRequests {
         && (next.state() == InstanceState.DELETED || next.state() == InstanceState.PURGING)) {
       storage.requireNoChildren(old);
     }
-    save(next.withStorage(old.origin(), old.volume()));
+    save(sleep.permitted(old, next, nowNanos).withStorage(old.origin(), old.volume()));
   }
 
   /**
    * The newest copy wins. A copy may predate the revocation of a deletion, so it deletes nothing.
+   * It may also predate work that forbids sleep.
    */
   private void adopt(InstanceRecord copy) {
     if (volumes.deleted(copy.volume())) {
@@ -132,10 +137,14 @@ final class InstanceRequests {
           "PolarCtrl does not know the volume of " + copy.name() + "; see `polarj ctl recover`");
     }
     if (known.isEmpty() || known.get().generation() < copy.generation()) {
-      boolean deleted =
-          copy.state() == InstanceState.DELETED || copy.state() == InstanceState.PURGING;
+      InstanceState state =
+          switch (copy.state()) {
+            case DELETED, PURGING -> InstanceState.STOPPED;
+            case QUIESCING, SLEEPING -> InstanceState.RUNNING;
+            case ALLOCATING, CREATING, RUNNING, STOPPED -> copy.state();
+          };
       save(
-          copy.amended(deleted ? InstanceState.STOPPED : copy.state(), copy.spec())
+          copy.amended(state, copy.spec())
               .withRevision(
                   Math.max(copy.revision(), known.map(InstanceRecord::revision).orElse(0L))));
     }

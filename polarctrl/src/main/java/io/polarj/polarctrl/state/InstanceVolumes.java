@@ -54,7 +54,7 @@ final class InstanceVolumes {
           case ALLOCATING -> allocate(record);
           case DELETED -> age(record, nowNanos);
           case PURGING -> purge(record, nowNanos);
-          case CREATING, RUNNING, STOPPED -> {}
+          case CREATING, RUNNING, QUIESCING, SLEEPING, STOPPED -> {}
         }
       } catch (RefusedException e) {
         InstanceRecord current = table.named(record.name()).orElseThrow();

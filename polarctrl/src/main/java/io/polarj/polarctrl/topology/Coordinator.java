@@ -100,8 +100,11 @@ public final class Coordinator {
           .subscribers
           .values()
           .removeIf(subscriber -> tick - subscriber.heardTick() > SUBSCRIPTION_TICKS);
-      group.election.tick();
-      group.publishIfChanged();
+      // Without a node or an observer, as in a sleeping instance, nothing can change.
+      if (!group.subscribers.isEmpty()) {
+        group.election.tick();
+        group.publishIfChanged();
+      }
     }
   }
 

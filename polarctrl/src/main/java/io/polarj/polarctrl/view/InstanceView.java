@@ -35,7 +35,8 @@ public record InstanceView(
     String state =
         switch (record.state()) {
           case ALLOCATING, CREATING -> "incomplete";
-          case RUNNING -> record.problems().isEmpty() ? "running" : "failing";
+          case SLEEPING -> record.problems().isEmpty() ? "sleeping" : "failing";
+          case RUNNING, QUIESCING -> record.problems().isEmpty() ? "running" : "failing";
           case STOPPED, DELETED, PURGING -> record.state().toString();
         };
     return new InstanceView(

@@ -36,7 +36,8 @@ final class CtrlCodecTest {
           10,
           new InstanceSpec(List.of("b", "a"), 11, 12, 13, true, Map.of("k", "v\n", "l", "")),
           14,
-          Map.of("a", new InstanceRecord.Outcome(15, "why")));
+          Map.of("a", new InstanceRecord.Outcome(15, "why")),
+          16);
 
   private final CtrlCodec codec = new CtrlCodec();
 
@@ -60,11 +61,12 @@ final class CtrlCodecTest {
         new ServiceHeartbeatReply(13, 5),
         new StatusRequest(14),
         new StatusRequest(14, INSTANCE.scope()),
-        new InstanceRequest.Read(1, "a"),
+        new InstanceRequest.Read(1),
+        new InstanceRequest.Heartbeat(1, "a", true),
         new InstanceRequest.Create(2, INSTANCE),
         new InstanceRequest.Change(3, INSTANCE),
         new InstanceRequest.Adopt(4, INSTANCE),
-        new InstancesReply(5, List.of(INSTANCE), List.of("a")),
+        new InstancesReply(5, List.of(INSTANCE), List.of("a"), 6),
         new ReadLogGrant(15, "db"),
         new ReplaceLogGrant(16, "db", 3, "", "g".repeat(3000)),
         new LogGrantReply(17, "grant", true, List.of(101, 102)),

@@ -93,6 +93,34 @@ final class InstanceSimulationTest {
     assertThat(disk.loadTopologies()).isEmpty();
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void sleepDropsNoClientOrWorkAndEveryClientIsServed(long seed) {
+    random = new RandomStream(seed);
+    InstanceSpec spec = new InstanceSpec(List.of("a"), 0, 4000, 0, false, Map.of());
+    ask(
+        new InstanceRequest.Create(
+            1, InstanceRecord.of("i", 1, InstanceOrigin.newVolume(1, CHUNK, CHUNK, 3), spec)));
+    bench.runSeconds(10);
+    ask(new InstanceRequest.Change(2, disk.loadInstances().getFirst().next(InstanceState.RUNNING)));
+    bench.store = crashingStore();
+    bench.restart();
+    SimulatedHosts hosts = new SimulatedHosts(bench, random);
+    for (int round = 0; round < 100; round++) {
+      crashing = true;
+      for (int step = 0; step < 400; step++) {
+        try {
+          hosts.disturb();
+          hosts.step();
+        } catch (Crash _) {
+          bench.restart();
+        }
+      }
+      crashing = false;
+      hosts.checkProgress(round % 10 == 0);
+    }
+  }
+
   private CtrlStore crashingStore() {
     return (CtrlStore)
         Proxy.newProxyInstance(

@@ -109,6 +109,10 @@ public final class ScheduledBackups implements AutoCloseable {
     }
   }
 
+  public long idleUntilMillis() {
+    return scheduler.idleUntilMillis();
+  }
+
   public Map<String, String> details() {
     return scheduler.details();
   }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One instance's nodes on this host, and the router of its client ports. Each instance has a router
+ * One instance's nodes on this host, and the routes of its client ports. Each instance has a router
  * and a handoff of its own, so its failovers disconnect only its own clients. Thread-safe.
  */
 @NullMarked
@@ -36,7 +36,7 @@ final class DatabaseNodes implements AutoCloseable {
   /** {@code owns} tells whether a node of that name would run on this host. */
   DatabaseNodes(
       ClusterIdentity cluster,
-      String listenHost,
+      ClientRouter router,
       Launcher launcher,
       TopologyConnection topology,
       Predicate<String> owns) {
@@ -51,11 +51,8 @@ final class DatabaseNodes implements AutoCloseable {
             .networks()
             .relayTls()
             .map(tls -> new RelayHandoff(direct, this::relayAddress, tls));
-    router = new ClientRouter(listenHost, relay.orElse(direct));
-  }
-
-  ClientRouter router() {
-    return router;
+    this.router = router;
+    router.attach(relay.orElse(direct));
   }
 
   /** Routes by PolarCtrl's views from now on. {@code onView} must not block. */
@@ -103,23 +100,20 @@ final class DatabaseNodes implements AutoCloseable {
     topology.execute(TopologyAction.FORGET, name, 0);
   }
 
-  /** The clients that a stopping node disconnects should choose another host. */
   void stopRouting() {
-    router.stopListening();
     topology.observe(_ -> {});
   }
 
   /** Stops the primary last, so that it hands its role only to a node of another host. */
   @Override
   public void close() {
-    try (router) {
-      stopRouting();
-      Comparator<String> primaryLast =
-          Comparator.comparing(name -> name.equals(current.appointment().node()));
-      for (String name : nodes.names().stream().sorted(primaryLast).toList()) {
-        nodes.stop(name);
-        current.member(name).ifPresent(member -> topology.reportExit(name, member.pid()));
-      }
+
+    stopRouting();
+    Comparator<String> primaryLast =
+        Comparator.comparing(name -> name.equals(current.appointment().node()));
+    for (String name : nodes.names().stream().sorted(primaryLast).toList()) {
+      nodes.stop(name);
+      current.member(name).ifPresent(member -> topology.reportExit(name, member.pid()));
     }
   }
 }

@@ -5,7 +5,6 @@ import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.StartException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class InstanceReconciler {
   private static final Logger LOG = LoggerFactory.getLogger(InstanceReconciler.class);
 
-  private final HostPlan pool;
-  private final RoleHosting hosting;
+  private final InstanceHost shared;
+  private final Runnable requestPoll;
   private final InstanceRecords records;
   private final InstanceDirectory directory;
   private final String host;
@@ -33,26 +32,50 @@ final class InstanceReconciler {
   private @Nullable InstanceRecord attempted;
   private @Nullable RunningInstance running;
   private String problem = "";
-  private long retryNanos;
+  private long retryNanos = System.nanoTime();
 
   // Guarded by this. A shutdown interrupts a start, but never a stop.
   private @Nullable Thread starter;
   private boolean closing;
 
-  InstanceReconciler(HostPlan pool, RoleHosting hosting, InstanceRecords records, String name) {
-    this.pool = pool;
-    this.hosting = hosting;
+  /** {@code requestPoll} asks for an early call of {@link #follow}, and must not block. */
+  InstanceReconciler(
+      InstanceHost shared, InstanceRecords records, String name, Runnable requestPoll) {
+    this.shared = shared;
+    this.requestPoll = requestPoll;
     this.records = records;
-    directory = new InstanceDirectory(pool.data(), name);
-    host = pool.cluster().hosts().self().name();
+    directory = new InstanceDirectory(shared.pool().data(), name);
+    host = shared.name();
   }
 
   /** Begins a pass if one is due and none runs. The caller repeats this with the newest record. */
   void follow(InstanceRecord record) {
-    if (pass.isDone()
-        && (!isAttempted(record) || (!problem.isEmpty() && System.nanoTime() - retryNanos >= 0))) {
+    if (!pass.isDone()) {
+      return;
+    }
+    if (!isAttempted(record) || (!problem.isEmpty() && System.nanoTime() - retryNanos >= 0)) {
       attempted = record;
       then(() -> attempt(record));
+    } else if (record.state().holdsClients()
+        && hasClients()
+        && record.woken() != record
+        && System.nanoTime() - retryNanos >= 0) {
+      then(() -> wake(record));
+    } else {
+      return;
+    }
+    var _ = pass.thenRun(requestPoll);
+  }
+
+  private boolean hasClients() {
+    return running != null && running.hasClients();
+  }
+
+  private void wake(InstanceRecord record) {
+    try {
+      records.update(record, InstanceRecord::woken);
+    } catch (RuntimeException e) {
+      failed(e);
     }
   }
 
@@ -81,12 +104,15 @@ final class InstanceReconciler {
     } catch (RuntimeException e) {
       failed(e);
     }
-    InstanceRecord.Outcome outcome = new InstanceRecord.Outcome(record.generation(), problem);
+
     try {
       if (record.state().hasDatabase() && !isClosing()) {
         records.update(
             record,
-            now -> now.generation() == outcome.generation() ? now.withOutcome(host, outcome) : now);
+            now ->
+                now.generation() == record.generation()
+                    ? now.answered(host, problem, hasClients())
+                    : now);
       }
     } catch (StartException e) {
       failed(e);
@@ -94,8 +120,10 @@ final class InstanceReconciler {
   }
 
   private void failed(RuntimeException e) {
+    long healthyMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - retryNanos);
     problem = e instanceof StartException ? String.valueOf(e.getMessage()) : e.toString();
-    retryNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoff.millisAfter(0));
+    retryNanos =
+        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoff.millisAfter(healthyMillis));
     LOG.warn("instance {} will be retried: {}", directory.name(), problem);
     LOG.debug("the cause", e);
   }
@@ -103,6 +131,9 @@ final class InstanceReconciler {
   private void apply(InstanceRecord record) {
     if (running != null && !running.canFollow(record)) {
       stop();
+    }
+    if (running != null) {
+      running.restrict(record.state());
     }
     if (!record.isLocal() && record.volume() != 0) {
       if (holdsNamesake(record)) {
@@ -116,7 +147,7 @@ final class InstanceReconciler {
     if (RunningInstance.isWanted(record, host) && beginStart()) {
       try {
         if (running == null) {
-          running = new RunningInstance(pool, hosting, record);
+          running = new RunningInstance(shared, record, requestPoll);
         }
         running.converge(record);
       } finally {
@@ -154,18 +185,14 @@ final class InstanceReconciler {
     }
   }
 
-  /**
-   * Waits for the pass. Returns the line for {@code polarj up}, if the instance should run here.
-   */
-  Optional<String> describe() {
-    try {
-      pass.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StartException("interrupted while " + directory.name() + " was starting", e);
-    }
+  /** The line for {@code polarj up} after the current pass, if the instance should run here. */
+  CompletableFuture<Optional<String>> describe() {
+    CompletableFuture<Optional<String>> line = pass.thenApply(_ -> line());
+    pass = line.thenRun(() -> {});
+    return line;
+  }
+
+  private Optional<String> line() {
     String title =
         (directory.isBranch() ? "branch " : "instance ")
             + InstanceDirectory.shortName(directory.name());
@@ -174,7 +201,7 @@ final class InstanceReconciler {
         .map(record ->
             problem.isEmpty()
                 ? "jdbc:mysql://%s:%d/"
-                    .formatted(pool.settings().sqlHost(), record.spec().primaryPort())
+                    .formatted(shared.pool().settings().sqlHost(), record.spec().primaryPort())
                 : "not started: " + problem)
         .map(state -> "%-20s %s".formatted(title, state));
   }

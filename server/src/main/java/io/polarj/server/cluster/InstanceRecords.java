@@ -17,6 +17,7 @@ import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
 import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.PortRange;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -98,16 +100,19 @@ public final class InstanceRecords {
   }
 
   public InstancesReply read() {
-    return read("");
+    return ask(InstanceRequest.Read::new);
   }
 
-  InstancesReply readAsHost() {
-    return read(cluster.hosts().self().name());
+  /** Tells PolarCtrl that this host runs, and returns the digest of the records. */
+  long heartbeat() {
+    Host self = cluster.hosts().self();
+    return ask(id -> new InstanceRequest.Heartbeat(id, self.name(), self.runs(Host.Role.DATABASE)))
+        .digest();
   }
 
-  private InstancesReply read(String host) {
+  private InstancesReply ask(LongFunction<InstanceRequest> request) {
     try {
-      return ctrl.instances(id -> new InstanceRequest.Read(id, host));
+      return ctrl.instances(request);
     } catch (IOException e) {
       throw refused(e);
     }

@@ -12,21 +12,27 @@ import io.polarj.server.config.StopProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this host's part of the further instances. It polls their records, and passes each to its
- * {@link InstanceReconciler}.
+ * Runs this host's part of the further instances. It reads their records when the answer to its
+ * heartbeat shows a change, and passes each to its {@link InstanceReconciler}.
  *
  * <p>A missing record deletes nothing. The host offers its copy to PolarCtrl, which imports the
  * branches of release 0.5 and refills a rebuilt store. The copy goes only once PolarCtrl confirms
@@ -37,19 +43,30 @@ final class InstanceSupervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InstanceSupervisor.class);
   private static final long POLL_MILLIS = 250;
 
+  /** A command may have written a local record just as the format level was raised. */
+  private static final long REREAD_NANOS = 30_000_000_000L;
+
   private final HostPlan pool;
-  private final RoleHosting hosting;
+  private final InstanceHost host;
   private final InstanceRecords records;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("instances").factory());
+      new ScheduledThreadPoolExecutor(
+          1,
+          Thread.ofPlatform().daemon().name("instances").factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+  private final AtomicBoolean pollRequested = new AtomicBoolean();
   private final Map<String, InstanceReconciler> reconcilers = new TreeMap<>();
   private final Map<String, CompletableFuture<Void>> retiring = new TreeMap<>();
   private Set<String> logged = Set.of();
 
+  /** PolarCtrl's last answer, if it covered all of this host's copies. */
+  private @Nullable InstancesReply settled;
+
+  private long readNanos;
+
   InstanceSupervisor(HostPlan pool, RoleHosting hosting, PolarCtrlClient ctrl) {
     this.pool = pool;
-    this.hosting = hosting;
+    host = new InstanceHost(pool, hosting);
     records =
         new InstanceRecords(
             pool.data(), pool.cluster(), pool.settings(), new BlockingPolarCtrl(ctrl));
@@ -57,26 +74,53 @@ final class InstanceSupervisor implements AutoCloseable {
 
   /** Returns a line per instance. One that cannot start does not fail the host's start. */
   List<String> start(Consumer<String> progress) {
-    List<String> lines = new ArrayList<>();
+    List<CompletableFuture<Optional<String>>> lines = new ArrayList<>();
     if (!InstanceDirectory.list(pool.data()).isEmpty()) {
       progress.accept("instances");
-      poll();
-      reconcilers.values().forEach(reconciler -> reconciler.describe().ifPresent(lines::add));
+      await(
+          thread.submit(() -> {
+            poll();
+            reconcilers.values().forEach(reconciler -> lines.add(reconciler.describe()));
+          }));
     }
     PeriodicTask.start(thread, this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
-    return lines;
+    return lines.stream().flatMap(line -> await(line).stream()).toList();
+  }
+
+  private static <T> T await(Future<T> step) {
+    try {
+      return step.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartException("interrupted while the instances were starting", e);
+    }
+  }
+
+  /** Thread-safe. */
+  private void requestPoll() {
+    if (!pollRequested.getAndSet(true)) {
+      thread.execute(this::poll);
+    }
   }
 
   private void poll() {
+    pollRequested.set(false);
     Set<String> warnings = new TreeSet<>();
     retiring.values().removeIf(CompletableFuture::isDone);
     try {
+      if (settled != null
+          && records.heartbeat() == settled.digest()
+          && System.nanoTime() - readNanos < REREAD_NANOS) {
+        settled.records().forEach(this::follow);
+        return;
+      }
       Map<String, InstanceRecord> wanted = wantedRecords(warnings);
       List.copyOf(reconcilers.keySet()).stream()
           .filter(name -> !wanted.containsKey(name))
           .forEach(name -> retire(name, false));
-      wanted.keySet().removeAll(retiring.keySet());
-      wanted.forEach((name, record) -> reconciler(name).follow(record));
+      wanted.values().forEach(this::follow);
     } catch (StartException e) {
       if (!reconcilers.isEmpty() && !thread.isShutdown()) {
         warnings.add("the instances continue unchanged: " + e.getMessage());
@@ -87,10 +131,18 @@ final class InstanceSupervisor implements AutoCloseable {
     logged = warnings;
   }
 
+  private void follow(InstanceRecord record) {
+    if (!retiring.containsKey(record.name())) {
+      reconciler(record.name()).follow(record);
+    }
+  }
+
   /**
    * Reads the copies first, so that one is ahead of PolarCtrl only if its store has lost changes.
    */
   private Map<String, InstanceRecord> wantedRecords(Set<String> warnings) {
+    settled = null;
+    readNanos = System.nanoTime();
     Map<String, InstanceRecord> wanted = new TreeMap<>();
     for (InstanceDirectory directory : InstanceDirectory.list(pool.data())) {
       try {
@@ -103,7 +155,11 @@ final class InstanceSupervisor implements AutoCloseable {
     if (copies.stream().allMatch(InstanceRecord::isLocal) && !records.supported().orElse(false)) {
       return wanted;
     }
-    InstancesReply stored = records.readAsHost();
+    records.heartbeat();
+    InstancesReply stored = records.read();
+    if (copies.stream().noneMatch(copy -> copy.isLocal() || shouldOffer(copy, stored))) {
+      settled = stored;
+    }
     stored.records().forEach(record -> wanted.put(record.name(), record));
     for (InstanceRecord copy : copies) {
       if (shouldOffer(copy, stored)) {
@@ -137,7 +193,7 @@ final class InstanceSupervisor implements AutoCloseable {
 
   private InstanceReconciler reconciler(String name) {
     return reconcilers.computeIfAbsent(
-        name, _ -> new InstanceReconciler(pool, hosting, records, name));
+        name, _ -> new InstanceReconciler(host, records, name, this::requestPoll));
   }
 
   private void retire(String name, boolean purged) {
@@ -152,13 +208,14 @@ final class InstanceSupervisor implements AutoCloseable {
     thread.close();
     List.copyOf(reconcilers.keySet()).forEach(name -> retire(name, false));
     long startNanos = System.nanoTime();
-    try (StopProgress _ =
-        StopProgress.report(
-            pool.data().resolve("log"),
-            () ->
-                "stopping the instances: "
-                    + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos)
-                    + " s so far")) {
+    try (host;
+        StopProgress _ =
+            StopProgress.report(
+                pool.data().resolve("log"),
+                () ->
+                    "stopping the instances: "
+                        + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos)
+                        + " s so far")) {
       retiring.values().forEach(CompletableFuture::join);
     }
   }

@@ -5,6 +5,8 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Host;
 import io.polarj.server.role.Role;
+import io.polarj.server.route.ClientRouter;
+import io.polarj.server.route.Handoff;
 import io.polarj.server.standby.StandbySetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,7 @@ final class Supervisor implements Cluster {
   private final ExecutorService changes =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("supervisor").factory());
   private TopologyConnection topology;
+  private ClientRouter router;
   private DatabaseNodes nodes;
   private InstanceSupervisor instances;
   private volatile boolean serving;
@@ -89,8 +92,8 @@ final class Supervisor implements Cluster {
     }
     founding.awaitDatabase(standby);
     startNodes();
-    beforeClients.ifPresent(work -> nodes.router().withPrivatePort(ports.primary(), work));
-    ports.all().forEach(nodes.router()::listen);
+    beforeClients.ifPresent(work -> router.withPrivatePort(ports.primary(), work));
+    ports.all().forEach(router::listen);
     serving = true;
     announce(proxy.start(plan.proxyPort().stream().mapToObj(RoleSpec.Proxy::new).toList()));
     instances = new InstanceSupervisor(plan, instanceHosting, topology.polarCtrl());
@@ -102,8 +105,9 @@ final class Supervisor implements Cluster {
   }
 
   private void startNodes() {
-    nodes = new DatabaseNodes(cluster, ports.host(), launcher, topology, plan::owns);
-    endpoints.addAll(plan.prepareNodes(nodes.router(), topology));
+    router = new ClientRouter(ports.host(), Handoff.NONE);
+    nodes = new DatabaseNodes(cluster, router, launcher, topology, plan::owns);
+    endpoints.addAll(plan.prepareNodes(router, topology));
     nodes.follow(ports.primary(), ports.readOnlyPrimary(), this::viewChanged);
     List<RoleSpec.Node> all = plan.nodes().stream().filter(node -> !isRemoving(node)).toList();
     startNodes(all.stream().limit(1).toList());
@@ -153,7 +157,7 @@ final class Supervisor implements Cluster {
     try {
       plan.rememberRemoval(false);
       port = plan.choosePort();
-      nodes.router().listen(port);
+      router.listen(port);
       nodes.start(List.of(plan.node(name, port)));
     } finally {
       if (!nodes.running().contains(name)) {
@@ -164,7 +168,7 @@ final class Supervisor implements Cluster {
 
   private void remove(String name, int port) {
     plan.rememberRemoval(true);
-    plan.releasePort(nodes.router(), port);
+    plan.releasePort(router, port);
     nodes.remove(name);
   }
 
@@ -176,12 +180,22 @@ final class Supervisor implements Cluster {
   @Override
   public void close() {
     RunningRoles.closeInOrder(
-        instances, proxy, this::stopFollowing, nodes, topology, storage, launcher, directory);
+        instances,
+        proxy,
+        this::stopFollowing,
+        nodes,
+        router,
+        topology,
+        storage,
+        launcher,
+        directory);
   }
 
   private void stopFollowing() {
     serving = false;
     if (nodes != null) {
+      // The clients that a stopping node disconnects should choose another host.
+      router.stopListening();
       nodes.stopRouting();
     }
     changes.shutdownNow();

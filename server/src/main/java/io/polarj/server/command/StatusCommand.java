@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
@@ -71,6 +72,15 @@ public final class StatusCommand implements Callable<Integer> {
       if (database.isLocal()) {
         throw new StartException(
             "a branch has no status until `polarj upgrade finalize`; see `polarj branch list`");
+      }
+      if (database.record().filter(it -> it.state() == InstanceState.SLEEPING).isPresent()) {
+        System.out.println(
+            json
+                ? toJson(true, List.of(), List.of(), Map.of(), List.of(), List.of())
+                    .put("sleeping", true)
+                    .toPrettyString()
+                : "sleeping: the next client wakes instance " + database.name());
+        return 0;
       }
       StatusReply status = remote.ctrl().status(database.scope());
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());

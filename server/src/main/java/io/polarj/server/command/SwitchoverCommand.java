@@ -1,9 +1,11 @@
 package io.polarj.server.command;
 
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.cluster.TopologyConnection;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
@@ -34,6 +36,14 @@ public final class SwitchoverCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (TopologyConnection topology = RemoteCtrl.topology(data.path())) {
+      if (ClusterIdentity.require(data.path())
+          .instance()
+          .record()
+          .filter(it -> it.state() != InstanceState.RUNNING)
+          .isPresent()) {
+        throw new StartException(
+            "the instance is asleep or stopped; run `polarj instance start` first");
+      }
       String previous = topology.view().topology().appointment().node();
       Duration limit = LIMIT.plus(Settings.read(data.path()).get(FailoverKeys.DRAIN_TIMEOUT));
       long start = System.nanoTime();

@@ -40,6 +40,12 @@ public final class ClientKeys {
           PortRange.OR_EMPTY,
           "",
           "Range from which each new instance gets ten ports. If empty, the 1,000 ports from the cluster's first port plus 200. A new branch gets them only if this is set.");
+  public static final Setting<Optional<Duration>> INSTANCE_SLEEP_AFTER =
+      SUBJECT.declare(
+          "instance.sleep.after",
+          ScheduleTypes.period(),
+          "off",
+          "Time without a client after which an instance other than db stops its processes. The next client wakes it.");
   public static final Setting<Integer> MAX_CONNECTIONS =
       SUBJECT.declare(
           "max.connections",

@@ -37,6 +37,7 @@ public final class InstanceSettings {
                       ReplicaKeys.SUBJECT)
                   .flatMap(subject -> subject.settings().stream()),
               Stream.<Setting<?>>of(
+                  ClientKeys.INSTANCE_SLEEP_AFTER,
                   ClientKeys.MAX_CONNECTIONS,
                   ClientKeys.PROXY,
                   ClientKeys.PROXY_PRIMARY_WAIT,

@@ -1,6 +1,7 @@
 package io.polarj.server.console;
 
 import io.polarj.backup.schedule.BackupScheduler;
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.server.node.NodeReport;
 import io.polarj.server.node.NodeRow;
 import io.polarj.sql.session.monitor.LatencyHistogram;
@@ -68,6 +69,11 @@ final class DatabaseMetrics {
         "1 if the instance should take writes and does not, or a host cannot run it",
         database,
         instance.failing() ? 1 : 0);
+    gauge(
+        "instance_sleeping",
+        "1 while the instance sleeps",
+        database,
+        instance.record().state() == InstanceState.SLEEPING ? 1 : 0);
     if (instance.record().spec().hasBlock()) {
       instance.nodes().forEach(node -> add(node, database));
     }

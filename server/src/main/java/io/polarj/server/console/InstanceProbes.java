@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 final class InstanceProbes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InstanceProbes.class);
   private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
+  private static final long UNUSED_SECONDS = 90;
 
   /** An instance with its nodes. One that should not be running has none. */
   record Reading(InstanceRecord record, List<DatabaseProbe.Node> nodes) {
@@ -50,6 +52,7 @@ final class InstanceProbes implements AutoCloseable {
   private final ClusterIdentity pool;
   private final Settings settings;
   private final Map<String, DatabaseProbe> probes = new HashMap<>();
+  private long reads;
 
   InstanceProbes(ClusterIdentity pool, Settings settings) {
     this.pool = pool;
@@ -61,6 +64,9 @@ final class InstanceProbes implements AutoCloseable {
     List<InstanceRecord> records =
         Await.done("PolarCtrl", ctrl.ask(Operator::instances), CTRL_LIMIT);
     Map<String, DatabaseProbe> unused = new HashMap<>(probes);
+    long number = ++reads;
+    CompletableFuture.delayedExecutor(UNUSED_SECONDS, TimeUnit.SECONDS)
+        .execute(() -> closeUnlessReadAfter(number));
     List<CompletableFuture<Reading>> readings = new ArrayList<>();
     for (InstanceRecord record : records) {
       if (record.state() == InstanceState.RUNNING) {
@@ -80,6 +86,13 @@ final class InstanceProbes implements AutoCloseable {
     probes.keySet().removeAll(unused.keySet());
     unused.values().forEach(DatabaseProbe::close);
     return readings.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Each probe has a thread that polls PolarCtrl, even after its instance has fallen asleep. */
+  private synchronized void closeUnlessReadAfter(long number) {
+    if (reads == number) {
+      close();
+    }
   }
 
   private static Reading read(InstanceRecord record, DatabaseProbe probe) {

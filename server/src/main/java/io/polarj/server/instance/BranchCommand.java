@@ -109,7 +109,7 @@ public final class BranchCommand {
   }
 
   private static String state(InstanceRecord record, InstanceDirectory directory) {
-    return record.state() == InstanceState.RUNNING && !directory.serving()
+    return record.state().isStarted() && !directory.serving()
         ? "stopped"
         : InstanceView.of(record).state();
   }

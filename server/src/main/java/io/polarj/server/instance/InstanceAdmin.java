@@ -191,7 +191,7 @@ final class InstanceAdmin implements AutoCloseable {
 
   private List<String> pendingHosts(InstanceRecord wanted) {
     InstanceRecord now = records.refresh(wanted).orElseThrow(() -> missing(wanted.name()));
-    if (now.state() != wanted.state()) {
+    if (now.state() != wanted.state() && !(now.state().isStarted() && wanted.state().isStarted())) {
       throw new StartException(
           "another command has changed %s, which is now %s".formatted(now.name(), now.state()));
     }
@@ -203,7 +203,8 @@ final class InstanceAdmin implements AutoCloseable {
                   String.join("; ", now.problems()),
                   directory(now.name()).path().resolve("log")));
     }
-    return liveHosts(wanted).stream().filter(host -> !now.answeredBy(host)).toList();
+    boolean waking = now.state().holdsClients() && now.wakeMillis() == InstanceRecord.AT_ONCE;
+    return liveHosts(wanted).stream().filter(host -> waking || !now.answeredBy(host)).toList();
   }
 
   private Set<String> liveHosts(InstanceRecord record) {

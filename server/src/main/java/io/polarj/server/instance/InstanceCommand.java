@@ -223,7 +223,9 @@ public final class InstanceCommand {
               unset.forEach(key -> kept.remove(InstanceSettings.requireOwn(key)));
             }
             InstanceRecord next =
-                now.next(now.state(), options.applyTo(now.spec().withSettings(kept), admin));
+                now.next(
+                    now.state().isStarted() ? InstanceState.RUNNING : now.state(),
+                    options.applyTo(now.spec().withSettings(kept), admin));
             requireSameFixedSettings(now.spec(), next.spec(), now.origin().isClone());
             admin
                 .checkedSettings(next)

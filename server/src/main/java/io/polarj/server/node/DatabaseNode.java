@@ -10,6 +10,7 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.WriterLease;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.polarctrl.topology.Member;
@@ -63,6 +64,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private final ReplicationPort port;
   private final AuditSetup audit;
   private final SqlFront front;
+  private final IdleWatch idle;
   private final LocalReplica replica;
   private final NodeAgent agent;
   private final Reporter reporter;
@@ -94,6 +96,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     volumeId = volume.id();
     audit = new AuditSetup(node);
     front = new SqlFront(node, audit.log());
+    idle = new IdleWatch(node, front.sessions());
     replica = new LocalReplica(node, front);
     port = new ReplicationPort(network);
     if (cluster.instance().hasNodePorts()) {
@@ -227,11 +230,13 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     }
     WriterTerm now = term;
     if (now == null) {
-      return List.of(describe(replica.report()));
+      return List.of(
+          describe(idle.addTo(replica.report(), ready.isDone(), () -> InstanceRecord.NEVER)));
     }
     List<ServiceInfo> services = new ArrayList<>(now.service().standbyRequests().report());
     String domain = node.cluster().hosts().self().failureDomain();
-    services.add(describe(now.report().with(ServiceInfo.WRITER_DOMAIN, domain)));
+    NodeReport report = idle.addTo(now.report(), ready.isDone(), now::idleUntilMillis);
+    services.add(describe(report.with(ServiceInfo.WRITER_DOMAIN, domain)));
     return services;
   }
 

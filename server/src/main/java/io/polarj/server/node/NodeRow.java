@@ -42,6 +42,7 @@ public record NodeRow(
   private static final Set<String> JSON_ONLY =
       Set.of(
           "lag_millis",
+          ServiceInfo.IDLE_UNTIL,
           NodeReport.FORMAT_LEVEL,
           Reporter.MAX_FORMAT_LEVEL,
           ServiceInfo.OVERWRITES_REFUSED);

@@ -11,6 +11,7 @@ import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
 import io.polarj.replication.primary.PrimaryReplication;
@@ -204,6 +205,13 @@ final class PrimaryService implements WriterService {
     archiver.map(RedoArchiver::details).ifPresent(details::putAll);
     backups.map(ScheduledBackups::details).ifPresent(details::putAll);
     return details;
+  }
+
+  @Override
+  public long idleUntilMillis() {
+    return archiver.stream().allMatch(RedoArchiver::isComplete)
+        ? backups.map(ScheduledBackups::idleUntilMillis).orElse(InstanceRecord.NEVER)
+        : 0;
   }
 
   @Override

@@ -129,6 +129,10 @@ final class SqlFront {
             .allMatch(InstanceDirectory::isBranch);
   }
 
+  SessionRegistry sessions() {
+    return sessions;
+  }
+
   GlobalVariables globals() {
     return globals;
   }

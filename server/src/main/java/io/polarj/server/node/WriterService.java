@@ -45,4 +45,9 @@ interface WriterService extends AutoCloseable {
   /** Shuts down cleanly, once the sessions have ended. */
   @Override
   void close();
+
+  /** The wall-clock time until which it has no background work that forbids sleep, or 0. */
+  default long idleUntilMillis() {
+    return 0;
+  }
 }

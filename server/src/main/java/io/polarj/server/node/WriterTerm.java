@@ -148,6 +148,13 @@ final class WriterTerm {
     }
   }
 
+  /** See {@link WriterService#idleUntilMillis}. */
+  long idleUntilMillis() {
+    return !serving || events.hasWork() || follower.filter(BinlogFollower::running).isPresent()
+        ? 0
+        : service.idleUntilMillis();
+  }
+
   NodeReport report() {
     NodeReport report = service.report();
     Long since = probeStartNanos;

@@ -14,7 +14,6 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.ConnectionFailures;
 import io.polarj.platform.net.Listeners;
 import io.polarj.server.config.StartException;
@@ -22,6 +21,7 @@ import io.polarj.sql.error.SqlError;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,20 +36,23 @@ import java.util.function.IntFunction;
  * Thread-safe.
  */
 public final class ClientRouter implements AutoCloseable {
-  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(15);
+  public static final Duration FAILOVER_WAIT = Duration.ofSeconds(15);
+
   private static final long RETRY_MILLIS = 250;
   private static final int MAX_WAITING = 4096;
 
   private record Client(Channel channel, int port, long deadlineNanos) {}
 
-  private final EventLoopGroup group =
-      new MultiThreadIoEventLoopGroup(
-          1,
-          new DefaultThreadFactory("client-router", true),
-          Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-  private final EventLoop loop = group.next();
+  /** Decides on the loop whether a client may proceed now. It may close one that it holds back. */
+  public interface Admission {
+    boolean admits(Channel client);
+  }
+
+  private final EventLoop loop;
+  private final boolean ownsLoop;
   private final String host;
-  private final Handoff handoff;
+  private final Admission admission;
+  private final long waitNanos;
   private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
 
   private final ConnectionFailures failures = new ConnectionFailures("pass a client to a node");
@@ -58,10 +61,49 @@ public final class ClientRouter implements AutoCloseable {
   private final List<Client> waiting = new ArrayList<>();
   private IntFunction<List<Destination>> routes = _ -> List.of();
 
+  private Handoff handoff;
+  private boolean retryScheduled;
+  private boolean closed;
+
+  /** A router with a thread of its own. */
   public ClientRouter(String host, Handoff handoff) {
+    this(newLoops(1).next(), true, host, _ -> true, FAILOVER_WAIT);
+    attach(handoff);
+  }
+
+  /** A router on a shared loop. It has no timer while no client waits. */
+  public ClientRouter(EventLoop loop, String host, Admission admission, Duration wait) {
+    this(loop, false, host, admission, wait);
+    attach(Handoff.NONE);
+  }
+
+  private ClientRouter(
+      EventLoop loop, boolean ownsLoop, String host, Admission admission, Duration wait) {
+    this.loop = loop;
+    this.ownsLoop = ownsLoop;
     this.host = host;
-    this.handoff = handoff;
-    PeriodicTask.start(loop, this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    this.admission = admission;
+    waitNanos = wait.toNanos();
+  }
+
+  public static EventLoopGroup newLoops(int threads) {
+    return new MultiThreadIoEventLoopGroup(
+        threads,
+        new DefaultThreadFactory("client-router", true),
+        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+  }
+
+  /** Replaces the handoff. Clients wait until the next {@link #route}. */
+  public void attach(Handoff next) {
+    loop.execute(() -> {
+      handoff = next;
+      routes = _ -> List.of();
+    });
+  }
+
+  /** Offers the waiting clients again. */
+  public void retryNow() {
+    loop.execute(this::retry);
   }
 
   /** Opens a port unless it is open. Throws {@code StartException} if it is taken. */
@@ -86,7 +128,7 @@ public final class ClientRouter implements AutoCloseable {
         Listeners.tcp(Epoll.isAvailable())
             .open(
                 "port " + port,
-                client -> offer(new Client(client, port, System.nanoTime() + WAIT_NANOS), 0));
+                client -> offer(new Client(client, port, System.nanoTime() + waitNanos), 0));
     server.config().setOption(ChannelOption.SO_REUSEADDR, true);
     loop.register(server).awaitUninterruptibly();
     ChannelFuture bound = server.bind(address).awaitUninterruptibly();
@@ -125,14 +167,30 @@ public final class ClientRouter implements AutoCloseable {
   private void retry() {
     List<Client> clients = List.copyOf(waiting);
     waiting.clear();
-    clients.forEach(client -> offer(client, 0));
+    clients.stream()
+        .filter(client -> client.channel().isOpen())
+        .forEach(client -> offer(client, 0));
+  }
+
+  private void retryLater() {
+    if (!retryScheduled) {
+      retryScheduled = true;
+      var _ =
+          loop.schedule(
+              () -> {
+                retryScheduled = false;
+                retry();
+              },
+              RETRY_MILLIS,
+              TimeUnit.MILLISECONDS);
+    }
   }
 
   private void offer(Client client, int choice) {
     List<Destination> destinations = routes.apply(client.port());
-    if (group.isShuttingDown()) {
+    if (closed) {
       client.channel().unsafe().closeForcibly();
-    } else if (choice < destinations.size()) {
+    } else if (admission.admits(client.channel()) && choice < destinations.size()) {
       try {
         handoff.offer(
             loop, client.channel(), destinations.get(choice), () -> offer(client, choice + 1));
@@ -142,6 +200,7 @@ public final class ClientRouter implements AutoCloseable {
       }
     } else if (System.nanoTime() - client.deadlineNanos() < 0 && waiting.size() < MAX_WAITING) {
       waiting.add(client);
+      retryLater();
     } else {
       refuse(client.channel());
     }
@@ -165,7 +224,16 @@ public final class ClientRouter implements AutoCloseable {
   @Override
   public void close() {
     stopListening();
-    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-    retry();
+    if (!loop.isShuttingDown()) {
+      loop.submit(
+              () -> {
+                closed = true;
+                retry();
+              })
+          .awaitUninterruptibly();
+    }
+    if (ownsLoop) {
+      loop.parent().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
   }
 }

@@ -6,6 +6,8 @@ import java.util.function.Function;
 
 /** Transfers accepted connections to nodes. Called on the router's loop. */
 public interface Handoff {
+  Handoff NONE = (_, _, _, onDeclined) -> onDeclined.run();
+
   /**
    * Offers an unregistered channel. If the node declines, the caller still owns the channel. The
    * same holds after a {@code ChannelException}, which means that no socket could be opened.

@@ -8,7 +8,7 @@ const MAX_PLANS = 50;
 const CERTIFICATE_WARNING_DAYS = 30;
 const TONES = {
   primary: 'accent', replica: 'good', standby: 'good', down: 'error',
-  running: 'good', failing: 'error',
+  running: 'good', sleeping: 'muted', failing: 'error',
   UP: 'good', LOST: 'error', RUNNING: 'accent', DONE: 'good', SUCCEEDED: 'good', FAILED: 'error',
 };
 const words = constant => constant.toLowerCase().replaceAll(/[_-]/g, ' ');

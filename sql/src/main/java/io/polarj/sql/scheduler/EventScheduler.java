@@ -115,6 +115,14 @@ public final class EventScheduler implements AutoCloseable {
     }
   }
 
+  /** Whether an event is running, or may become due. */
+  public boolean hasWork() {
+    return !running.isEmpty()
+        || (!services.globals().values().get(Variables.EVENT_SCHEDULER).equals("OFF")
+            && Event.all(services.engine().catalog().objects()).stream()
+                .anyMatch(event -> event.options().status() == Event.Status.ENABLED));
+  }
+
   private void launch(ObjectName event, long since) {
     running.add(event);
     try {

@@ -8,7 +8,6 @@ import static io.polarj.tools.operator.Step.Theme.STORAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.server.standby.StandbySetup;
 import java.io.IOException;
 import java.sql.Connection;
@@ -84,7 +83,7 @@ final class ClusterSteps {
     site.awaitWriter();
     assertThat(site.instances())
         .as("the instances of %s", site)
-        .allMatch(it -> site.serves(it) == (it.state() == InstanceState.RUNNING));
+        .allMatch(it -> site.serves(it) == it.state().isStarted());
   }
 
   private static void check(Estate estate, Call call) {

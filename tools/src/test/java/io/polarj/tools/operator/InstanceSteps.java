@@ -39,6 +39,7 @@ final class InstanceSteps {
               2,
               InstanceSteps::set,
               "instance set --replicas --port --protect --set --unset"),
+          Step.of(ALWAYS, 2, InstanceSteps::sleep, "instance set --set"),
           Step.of(ALWAYS, 2, InstanceSteps::stopOrStart, "instance stop", "instance start"),
           Step.of(ALWAYS, 2, InstanceSteps::delete, "instance delete --purge"),
           Step.of(
@@ -152,6 +153,29 @@ final class InstanceSteps {
             ? call.option("--set", "max.connections=99")
             : call.option("--unset", "max.connections"))
         .require(site);
+  }
+
+  /** The oracle's next read must wake the instance, and find its rows. */
+  private static void sleep(Estate estate, Call call) throws SQLException {
+    Site site = estate.anyRunning();
+    InstanceRecord instance = estate.any(site.instances().stream().filter(site::serves).toList());
+    call.subject(instance.name()).option("--set", "instance.sleep.after=1s").require(site);
+    site.disconnect(instance.spec().primaryPort());
+    Site.await(
+        "the sleep of " + instance.name(),
+        () ->
+            site.instances().stream()
+                .anyMatch(it -> it.id() == instance.id() && it.state() == InstanceState.SLEEPING));
+    if (estate.oneIn(2)) {
+      assertThat(
+              call.then("ctl volume delete --yes --force")
+                  .subject(instance.name())
+                  .flag("--yes", true)
+                  .flag("--force", true)
+                  .run(site))
+          .as("the volume of a sleeping instance was deleted")
+          .isFalse();
+    }
   }
 
   private static void stopOrStart(Estate estate, Call call) {

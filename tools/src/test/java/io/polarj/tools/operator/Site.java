@@ -183,6 +183,14 @@ final class Site {
     return session.createStatement();
   }
 
+  /** Ends the shared session, which would keep an instance awake. */
+  void disconnect(int port) throws SQLException {
+    Connection session = sessions.remove(port);
+    if (session != null) {
+      session.close();
+    }
+  }
+
   /** What a snapshot of the volume would hold now. */
   Content snapshotOf(Volume volume) {
     return volume == database && ClusterIdentity.require(data).usesLog()

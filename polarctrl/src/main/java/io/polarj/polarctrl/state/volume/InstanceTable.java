@@ -41,7 +41,16 @@ public final class InstanceTable {
     return Optional.ofNullable(byName().get(name));
   }
 
-  Optional<InstanceRecord> ofScope(String scope) {
+  /** Differs between two contents of the table, also across restarts. */
+  public long digest() {
+    long digest = 0;
+    for (InstanceRecord record : byName().values()) {
+      digest = (digest + record.id() + record.revision()) * 0x9e3779b97f4a7c15L;
+    }
+    return digest;
+  }
+
+  public Optional<InstanceRecord> ofScope(String scope) {
     return named(scope.substring(0, scope.indexOf('@'))).filter(it -> it.scope().equals(scope));
   }
 
