@@ -7,6 +7,7 @@ import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import java.io.File;
 import java.nio.file.Files;
@@ -66,6 +67,21 @@ class ConsoleBrowserTest {
             options);
   }
 
+  private void inspectAnInstance() throws SQLException {
+    Tool.run("instance", "create", "team", "--set", "proxy=off", "--data", data.toString()).done();
+    int port = new InstanceDirectory(data, "team").read().orElseThrow().spec().primaryPort();
+    try (SqlSession _ =
+        SqlSession.open(
+            "jdbc:mariadb://127.0.0.1:"
+                + port
+                + "/of_team?user=root&createDatabaseIfNotExist=true")) {
+      click("a[href='#sessions']");
+      awaitText("#instance", "team");
+      click("#instance option[value=team]");
+      awaitText("#session-list", "of_team");
+    }
+  }
+
   private static File onPath(String program) {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .map(directory -> new File(directory, program))
@@ -108,6 +124,8 @@ class ConsoleBrowserTest {
       awaitScript("document.querySelectorAll('#backups tbody tr').length === 1");
       confirm("switchover");
       awaitText("#nodes .node.primary", "replica-1");
+
+      inspectAnInstance();
 
       // The server keeps the history, so a page that opens later shows it too.
       click("a[href='#overview']");

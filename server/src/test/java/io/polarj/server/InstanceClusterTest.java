@@ -21,7 +21,10 @@ import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbyVerb;
+import io.polarj.server.standby.UnprotectedInstances;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -130,9 +133,18 @@ final class InstanceClusterTest {
       assertThat(admin.text("/metrics"))
           .contains(
               "polarj_db_role{database=\"shop\",node=\"replica-1\",role=\"primary\"} 1",
+              "polarj_db_proxy_commands_total{database=\"shop\",proxy=\"proxy\",target=\"primary\"}",
               "polarj_db_role{node=\"primary\",role=\"primary\"} 1");
       assertThat(admin.get("/v1/instances").findValuesAsText("parent")).containsExactly("shop", "");
 
+      try (SqlSession _ = connect(spec("shop").primaryPort(), "owner");
+          SiteClient source = SiteClient.local(data)) {
+        assertThat(admin.get("/v1/sessions?instance=shop").findValuesAsText("user"))
+            .contains("owner");
+        assertThat(admin.get("/v1/sessions").findValuesAsText("user")).doesNotContain("owner");
+        assertThat(UnprotectedInstances.askSource(source).orElseThrow())
+            .contains("instances copy, shop;");
+      }
       mistakesAreRefused();
       aDeletedInstanceReturnsUntilItIsPurged();
       assertThat(bystander.run(MARKER)).isEqualTo("db");
@@ -162,7 +174,7 @@ final class InstanceClusterTest {
     }
   }
 
-  private void aDeletedInstanceReturnsUntilItIsPurged() {
+  private void aDeletedInstanceReturnsUntilItIsPurged() throws IOException {
     run("instance delete copy");
     assertThat(run("instance list")).contains("purged in 24 h");
     refused("sql --instance copy -e DO(1)", "does not serve");
@@ -175,6 +187,13 @@ final class InstanceClusterTest {
     }
     refused("branch create b --port " + spec("copy").primaryPort(), "taken by instance copy");
     run("instance set copy --set proxy=off --set instance.sleep.after=1s");
+    try (ServerSocket _ =
+        new ServerSocket(spec("copy").primaryPort(), 1, InetAddress.getLoopbackAddress())) {
+      refused("instance start copy", "cannot listen");
+      LongWait.until(
+          "host wait names it",
+          () -> tool("host wait --timeout 0").err().contains("of instance copy does not serve"));
+    }
     run("instance start copy");
     awaitState("copy", InstanceState.SLEEPING);
     assertThat(sql("copy", MARKER)).isEqualTo("copy");

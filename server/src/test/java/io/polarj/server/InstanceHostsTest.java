@@ -9,8 +9,10 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.RoleHosting;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.cluster.TopologySource;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
+import io.polarj.server.ctl.InstanceMaintenance;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -135,12 +137,24 @@ final class InstanceHostsTest {
     start(3);
     assertEveryPortShows("lone", "second");
     assertEveryPortShows("pair", "pair");
+    try (RemoteCtrl ctrl = RemoteCtrl.open(data(2));
+        InstanceMaintenance instances = new InstanceMaintenance(data(2), ctrl.ctrl())) {
+      // The rest of `host drain` would need a fourth host.
+      instances.drain(
+          "h1", problem -> LongWait.until("the move", () -> problem.get().isEmpty()), _ -> {});
+    }
+    assertThat(spec("pair").hosts()).containsExactly("h2", "h3");
+    assertThat(spec("lone").hosts()).hasSize(1).doesNotContain("h1");
+    assertEveryPortShows("lone", "second");
+    assertThat(Tool.run("host", "wait", "--data", data(1).toString()).out())
+        .contains("instance lone has no replica");
+
     run(1, "instance set pair --set proxy=off --set instance.sleep.after=1s");
     for (int host : ALL) {
       LongWait.until(
           "sleep",
           () ->
-              new InstanceDirectory(data(3), "pair").read().orElseThrow().state()
+              new InstanceDirectory(data(1), "pair").read().orElseThrow().state()
                   == InstanceState.SLEEPING);
       assertThat(sql(host, spec("pair").firstPort() + host % 2, "SHOW DATABASES LIKE 'marker%'"))
           .isEqualTo("marker_pair");

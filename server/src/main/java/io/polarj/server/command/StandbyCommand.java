@@ -1,9 +1,12 @@
 package io.polarj.server.command;
 
+import io.polarj.platform.net.Address;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
 import io.polarj.server.standby.StandbyVerb;
+import io.polarj.server.standby.UnprotectedInstances;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -41,6 +44,7 @@ public final class StandbyCommand {
             System.out.printf(
                 "warning: the former source %s was still running. Stop it, or release it with `polarj standby remove %s` there.%n",
                 before.source(), cluster.address());
+            warnOfInstances(before, data);
           }
         });
   }
@@ -64,6 +68,7 @@ public final class StandbyCommand {
         data,
         cluster -> {
           String source = cluster.state().source();
+          warnOfInstances(cluster.state(), data);
           cluster.send(
               StandbyVerb.SWITCHOVER, address == null ? cluster.address().toString() : address);
           cluster.await(SiteState::primary, PROMOTION_LIMIT);
@@ -109,6 +114,16 @@ public final class StandbyCommand {
           cluster.send(StandbyVerb.REMOVE, name);
           System.out.println("removed " + name);
         });
+  }
+
+  /** A source that does not stream may be lost, and asking it would only wait for a timeout. */
+  private static void warnOfInstances(SiteState state, DataOption data) {
+    if (!state.primary() && state.streaming()) {
+      try (SiteClient source =
+          SiteClient.remote(Address.parse(state.source()), Settings.read(data.path()))) {
+        UnprotectedInstances.askSource(source).ifPresent(System.out::println);
+      }
+    }
   }
 
   private static void run(DataOption data, Action action) throws InterruptedException {

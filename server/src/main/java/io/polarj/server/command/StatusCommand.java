@@ -28,6 +28,7 @@ import io.polarj.server.health.CtrlFindings;
 import io.polarj.server.health.Finding;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.security.ClusterSecurity;
+import io.polarj.server.standby.UnprotectedInstances;
 import io.polarj.storage.protocol.DiskState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -111,6 +112,10 @@ public final class StatusCommand implements Callable<Integer> {
             .forEach(StatusCommand::print);
         nodes.forEach(node -> System.out.println(node.text()));
         proxies(status).forEach(StatusCommand::print);
+        if (nodes.stream().anyMatch(NodeRow::isRemoteStandby)) {
+          UnprotectedInstances.warning(UnprotectedInstances.names(data.path()))
+              .ifPresent(System.out::println);
+        }
         if (!writable(nodes)) {
           System.out.println("no node takes writes");
         }

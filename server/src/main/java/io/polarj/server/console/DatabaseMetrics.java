@@ -74,6 +74,9 @@ final class DatabaseMetrics {
         "1 while the instance sleeps",
         database,
         instance.record().state() == InstanceState.SLEEPING ? 1 : 0);
+    instance
+        .proxies()
+        .forEach(proxy -> addProxy(proxy.details(), database.add("proxy", proxy.name())));
     if (instance.record().spec().hasBlock()) {
       instance.nodes().forEach(node -> add(node, database));
     }
@@ -113,6 +116,23 @@ final class DatabaseMetrics {
                           LatencyHistogram.boundsSeconds(), snapshot.latency().counts()))
                   .build());
         });
+  }
+
+  private void addProxy(Map<String, String> details, Labels labels) {
+    Map.of("primary", "primary_commands", "replica", "replica_commands")
+        .forEach((target, detail) ->
+            counter(
+                "proxy_commands",
+                "Commands by the kind of node that ran them",
+                labels.add("target", target),
+                Long.parseLong(details.get(detail))));
+    Map.of("report_replica", "reports", "other", "reports_elsewhere")
+        .forEach((target, detail) ->
+            counter(
+                "proxy_reports",
+                "Expensive queries by the kind of node that ran them",
+                labels.add("target", target),
+                Long.parseLong(details.get(detail))));
   }
 
   private void addDetails(NodeRow row, Labels labels) {

@@ -10,6 +10,9 @@ import io.polarj.platform.net.Network;
 import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.TopologyClient;
+import io.polarj.polarctrl.protocol.ServiceInfo;
+import io.polarj.polarctrl.protocol.ServiceKind;
+import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.server.CtrlInstance;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.topology.Member;
@@ -143,6 +146,21 @@ final class DatabaseProbe implements AutoCloseable {
               reply == null ? Optional.empty() : reply.join().answer(NodeSnapshot.class)));
     }
     return nodes;
+  }
+
+  List<ServiceInfo> proxies() throws IOException {
+    return new BlockingPolarCtrl(ctrl)
+        .status(cluster.instance().scope()).services().stream()
+            .filter(ServiceStatus::live)
+            .map(ServiceStatus::service)
+            .filter(it -> it.kind() == ServiceKind.PROXY)
+            .toList();
+  }
+
+  /** Names a node in messages. */
+  String title(Node node) {
+    return node.row().name()
+        + (cluster.instance().isDefault() ? "" : " of instance " + cluster.volume());
   }
 
   Optional<RecentStatements.Batch> recent(Node node, long afterSequence) throws IOException {

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.protocol.RefusedException;
+import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.view.InstanceView;
@@ -33,7 +36,7 @@ final class InstanceProbes implements AutoCloseable {
   private static final long UNUSED_SECONDS = 90;
 
   /** An instance with its nodes. One that should not be running has none. */
-  record Reading(InstanceRecord record, List<DatabaseProbe.Node> nodes) {
+  record Reading(InstanceRecord record, List<DatabaseProbe.Node> nodes, List<ServiceInfo> proxies) {
     /** Whether it should take writes and does not, or a host cannot apply its record. */
     boolean failing() {
       return !record.problems().isEmpty()
@@ -64,28 +67,40 @@ final class InstanceProbes implements AutoCloseable {
     List<InstanceRecord> records =
         Await.done("PolarCtrl", ctrl.ask(Operator::instances), CTRL_LIMIT);
     Map<String, DatabaseProbe> unused = new HashMap<>(probes);
-    long number = ++reads;
-    CompletableFuture.delayedExecutor(UNUSED_SECONDS, TimeUnit.SECONDS)
-        .execute(() -> closeUnlessReadAfter(number));
     List<CompletableFuture<Reading>> readings = new ArrayList<>();
     for (InstanceRecord record : records) {
       if (record.state() == InstanceState.RUNNING) {
-        String key =
-            record.scope() + ":" + record.spec().primaryPort() + ":" + record.spec().firstPort();
-        ClusterIdentity cluster = pool.forInstance(record);
-        DatabaseProbe probe =
-            probes.computeIfAbsent(
-                key, _ -> new DatabaseProbe(cluster, Networks.separate(cluster, settings)));
-        unused.remove(key);
+        DatabaseProbe probe = probe(record);
+        unused.values().remove(probe);
         readings.add(
             CompletableFuture.supplyAsync(() -> read(record, probe), Thread::startVirtualThread));
       } else {
-        readings.add(CompletableFuture.completedFuture(new Reading(record, List.of())));
+        readings.add(CompletableFuture.completedFuture(new Reading(record, List.of(), List.of())));
       }
     }
     probes.keySet().removeAll(unused.keySet());
     unused.values().forEach(DatabaseProbe::close);
     return readings.stream().map(CompletableFuture::join).toList();
+  }
+
+  private DatabaseProbe probe(InstanceRecord record) {
+    long number = ++reads;
+    CompletableFuture.delayedExecutor(UNUSED_SECONDS, TimeUnit.SECONDS)
+        .execute(() -> closeUnlessReadAfter(number));
+    ClusterIdentity cluster = pool.forInstance(record);
+    return probes.computeIfAbsent(
+        record.scope() + ":" + record.spec().primaryPort() + ":" + record.spec().firstPort(),
+        _ -> new DatabaseProbe(cluster, Networks.separate(cluster, settings)));
+  }
+
+  synchronized DatabaseProbe named(PolarCtrlServer ctrl, String name) {
+    return Await.done("PolarCtrl", ctrl.ask(Operator::instances), CTRL_LIMIT).stream()
+        .filter(it -> it.name().equals(name) && it.state() == InstanceState.RUNNING)
+        .findAny()
+        .map(this::probe)
+        .orElseThrow(() ->
+            new RefusedException(
+                CtrlStatus.NOT_FOUND, "no instance of that name is running; see /v1/instances"));
   }
 
   /** Each probe has a thread that polls PolarCtrl, even after its instance has fallen asleep. */
@@ -97,10 +112,10 @@ final class InstanceProbes implements AutoCloseable {
 
   private static Reading read(InstanceRecord record, DatabaseProbe probe) {
     try {
-      return new Reading(record, probe.nodes());
+      return new Reading(record, probe.nodes(), probe.proxies());
     } catch (IOException | StartException e) {
       LOG.warn("cannot read the nodes of instance {}: {}", record.name(), e.getMessage());
-      return new Reading(record, List.of());
+      return new Reading(record, List.of(), List.of());
     }
   }
 

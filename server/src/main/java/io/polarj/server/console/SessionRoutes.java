@@ -54,7 +54,7 @@ final class SessionRoutes {
           "send node, incarnation and connection as /v1/sessions lists them, and optionally queryOnly: true");
     }
     DatabaseProbe.Node node = find(body.get("node").asText(), body.get("incarnation").asLong());
-    String subject = "connection " + connection.asLong() + " on " + node.row().name();
+    String subject = "connection " + connection.asLong() + " on " + probe.title(node);
     Optional<Boolean> existed = probe.kill(node, connection.asLong(), queryOnly.asBoolean());
     if (existed.isEmpty()) {
       throw new RefusedException(

@@ -39,7 +39,7 @@ public final class WebConsole implements AdminExtension {
   private volatile PolarCtrlServer ctrl;
   private volatile DatabaseProbe probe;
   private volatile History history;
-  private volatile SessionRoutes sessions;
+
   private volatile Recorder recorder;
 
   /** {@code commandLine} turns the arguments of {@code polarj} into a command that runs them. */
@@ -79,7 +79,7 @@ public final class WebConsole implements AdminExtension {
     this.ctrl = ctrl;
     probe = new DatabaseProbe(cluster, networks);
     history = new History(data.resolve("console"), System::currentTimeMillis);
-    sessions = new SessionRoutes(probe, history);
+
     recorder = new Recorder(data, cluster.host(), ctrl, probe, history);
     recorder.start();
   }
@@ -87,7 +87,7 @@ public final class WebConsole implements AdminExtension {
   @Override
   public Map<String, Route> routes() {
     Map<String, Route> routes = new HashMap<>(Assets.routes());
-    routes.put("GET /v1/database", _ -> database());
+    routes.put("GET /v1/database", query -> database(probeFor(query)));
     routes.put(
         "GET /v1/instances",
         _ ->
@@ -97,8 +97,9 @@ public final class WebConsole implements AdminExtension {
     routes.put(
         "GET /v1/history", query -> Answer.json(200, history.after(query.path("after").asText())));
     routes.put("POST /v1/history/backups", this::logBackup);
-    routes.put("GET /v1/sessions", _ -> sessions.list());
-    routes.put("POST /v1/sessions/kill", body -> sessions.kill(body));
+    routes.put("GET /v1/sessions", query -> new SessionRoutes(probeFor(query), history).list());
+    routes.put(
+        "POST /v1/sessions/kill", body -> new SessionRoutes(probeFor(body), history).kill(body));
     routes.put("GET /v1/backups", _ -> Answer.json(200, BackupListing.read(settings)));
     routes.put("GET /v1/actions", _ -> Answer.json(200, actions.runs()));
     routes.put("POST /v1/actions/switchover", this::switchOver);
@@ -138,7 +139,12 @@ public final class WebConsole implements AdminExtension {
     return text.substring(0, Math.min(text.length(), MAX_REPORTED_CHARS));
   }
 
-  private Answer database() throws IOException {
+  private DatabaseProbe probeFor(JsonNode request) {
+    String name = request.path("instance").asText(ClusterIdentity.VOLUME);
+    return name.equals(ClusterIdentity.VOLUME) ? probe : instances.named(ctrl, name);
+  }
+
+  private static Answer database(DatabaseProbe probe) throws IOException {
     List<DatabaseProbe.Node> nodes = probe.nodes();
     ObjectNode root =
         JsonNodeFactory.instance

@@ -1,5 +1,6 @@
 package io.polarj.server.ctl;
 
+import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.store.NodeAdmin;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyAction;
@@ -69,7 +70,9 @@ public final class HostCommand {
           int seconds)
       throws InterruptedException {
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
-        StorageAdmin storage = new StorageAdmin(data.path())) {
+        StorageAdmin storage = new StorageAdmin(data.path());
+        InstanceMaintenance instances =
+            new InstanceMaintenance(data.path(), new BlockingPolarCtrl(topology.polarCtrl()))) {
       ClusterIdentity cluster = RemoteCtrl.running(data.path());
       if (local) {
         LocalHealth health = new LocalHealth(cluster.hosts().self());
@@ -82,7 +85,17 @@ public final class HostCommand {
         return;
       }
       List<Finding> limits = new ArrayList<>();
-      waitFor(() -> problem(cluster, storage, topology, limits), STABLE_POLLS, seconds);
+      waitFor(
+          () -> {
+            String problem = problem(cluster, storage, topology, limits);
+            return problem.isEmpty() ? instances.problem() : problem;
+          },
+          STABLE_POLLS,
+          seconds);
+      cluster
+          .hosts()
+          .queryOthers(instances::warnings)
+          .forEach(line -> out().println("warning: " + line));
       if (limits.isEmpty()) {
         boolean alone = cluster.hosts().otherAddresses().isEmpty();
         out().println("the cluster is healthy" + (alone ? "" : "; one host can be stopped"));
@@ -132,12 +145,15 @@ public final class HostCommand {
     ClusterIdentity cluster = RemoteCtrl.running(data.path());
     Host host = cluster.hosts().named(name);
     try (TopologyConnection topology = RemoteCtrl.topology(data.path());
-        StorageAdmin storage = new StorageAdmin(data.path())) {
+        StorageAdmin storage = new StorageAdmin(data.path());
+        InstanceMaintenance instances =
+            new InstanceMaintenance(data.path(), new BlockingPolarCtrl(topology.polarCtrl()))) {
       Settings settings = Settings.read(data.path());
       requireSpareHosts(host, storage.nodes(), settings.copies());
       if (cluster.usesLog() && !remainingLogMembers(host, topology).isEmpty()) {
         requireSpareHostInZone(host, cluster, storage.nodes());
       }
+      instances.drain(name, problem -> waitFor(problem, 1, seconds), out()::println);
       removeNode(host.node(), topology, settings.get(FailoverKeys.DRAIN_TIMEOUT));
       disksOf(host, storage).forEach(disk -> storage.decommission(disk.node()));
       waitFor(

@@ -1,6 +1,7 @@
 package io.polarj.server.instance;
 
 import io.polarj.polarctrl.instance.InstanceSpec;
+import io.polarj.server.cluster.HostChoice;
 import io.polarj.server.config.Host;
 import io.polarj.server.config.Hosts;
 import io.polarj.server.config.InstanceSettings;

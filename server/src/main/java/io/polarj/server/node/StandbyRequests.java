@@ -28,10 +28,12 @@ import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
 import io.polarj.server.standby.StandbyVerb;
 import io.polarj.server.standby.StoresReport;
+import io.polarj.server.standby.UnprotectedInstances;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.StandbyEndpoint;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -145,6 +147,9 @@ final class StandbyRequests implements StandbyEndpoint {
           finalizeOneHost();
           yield DONE;
         }
+        case INSTANCES ->
+            UnprotectedInstances.names(context.node().dataDirectory())
+                .getBytes(StandardCharsets.UTF_8);
         case COLD -> cold.report().toBytes();
         case STORES -> StoresReport.of(context.stores(), context.access().fileSystem()).toBytes();
         case REMEMBER -> {

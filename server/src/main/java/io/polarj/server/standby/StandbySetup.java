@@ -110,6 +110,9 @@ public record StandbySetup(Address source, boolean reseed, Consumer<String> prog
     CompletableFuture<Void> consistent = new CompletableFuture<>();
     StandbyReaders none = new NoReaders(() -> consistent.complete(null));
     progress.accept("base copy from " + source);
+    try (SiteClient client = SiteClient.remote(source, settings)) {
+      UnprotectedInstances.askSource(client).ifPresent(progress);
+    }
     try (StandbyNode node =
         new StandbyNode(
             storage,

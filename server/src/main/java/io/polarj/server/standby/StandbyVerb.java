@@ -32,7 +32,9 @@ public enum StandbyVerb {
   /** Makes the cluster remember a store, which is encoded in Base64. */
   REMEMBER(1),
   /** Makes the cluster forget the store at a location. */
-  FORGET(1);
+  FORGET(1),
+  /** Returns the names of the {@link UnprotectedInstances}. */
+  INSTANCES(0);
 
   private final int arguments;
 
@@ -54,7 +56,7 @@ public enum StandbyVerb {
   public boolean needsDefaultInstance() {
     return switch (this) {
       case STATE, COLD, STORES, REMEMBER, FORGET -> false;
-      case SHIP, REMOVE, FOLLOW, PROMOTE, SWITCHOVER, RESEED, SUPPORTS, FINALIZE -> true;
+      case SHIP, REMOVE, FOLLOW, PROMOTE, SWITCHOVER, RESEED, SUPPORTS, FINALIZE, INSTANCES -> true;
     };
   }
 }

@@ -10,6 +10,7 @@ const BACKUP_POLL_MILLIS = 60_000;
 const TIMEOUT_MILLIS = 30_000;
 
 let database = {nodes: [], statistics: {}};
+let inspected = database;
 let backupTarget = '';
 let backupsRead = {millis: 0};
 const watchedRuns = new Set();
@@ -66,11 +67,21 @@ async function refreshBackups(run) {
 async function refreshSessions() {
   if (location.hash === '#sessions') {
     try {
-      showSessions(await request('sessions'), askToKill);
+      const instance = byId('instance').value;
+      showSessions(await request(`sessions?instance=${instance}`),
+        (session, queryOnly) => askToKill({instance, ...session}, queryOnly));
     } catch (error) {
       show('session-list', `Cannot list the sessions: ${error.message}`);
     }
   }
+}
+
+/** Shows the statements and lock waits of the selected instance. */
+async function inspect() {
+  const instance = byId('instance').value;
+  inspected = instance === 'db' ? database : await request(`database?instance=${instance}`);
+  panels.showStatements(inspected);
+  panels.showLockWaits(inspected);
 }
 
 function showTab() {
@@ -108,8 +119,7 @@ async function poll() {
     plot();
     showEvents();
     showSlowQueries();
-    panels.showStatements(database);
-    panels.showLockWaits(database);
+    await inspect();
     panels.showPlacement(servers, chunks);
     panels.showRepairs(plans);
     showActions(runs);
@@ -159,13 +169,14 @@ function askToStart(name) {
   byId('successor-field').hidden = !isSwitchover;
 }
 
-function askToKill({node, incarnation, connection, user, digest}, queryOnly) {
-  const subject = `connection ${connection} of ${user} on ${node}`;
+function askToKill({instance, node, incarnation, connection, user, digest}, queryOnly) {
+  const subject = `connection ${connection} of ${user} on ${node}`
+    + (instance === 'db' ? '' : ` of instance ${instance}`);
   const effect = queryOnly
     ? `The statement that ${subject} is running then ends with an error.`
     : `This closes ${subject} and rolls back its transaction.`;
   askToConfirm(queryOnly ? 'Kill query' : 'Kill', [effect, element('code', digest)], async () => {
-    await request('sessions/kill', {node, incarnation, connection, queryOnly});
+    await request('sessions/kill', {instance, node, incarnation, connection, queryOnly});
     refreshSessions();
   });
 }
@@ -175,6 +186,7 @@ byId('period').onchange = plot;
 byId('event-kind').onchange = showEvents;
 window.onhashchange = showTab;
 byId('cancel').onclick = () => byId('dialog').close();
-byId('statement-node').onchange = () => panels.showStatements(database);
+byId('statement-node').onchange = () => panels.showStatements(inspected);
+byId('instance').onchange = () => Promise.all([inspect(), refreshSessions()]);
 showTab();
 poll();

@@ -167,6 +167,12 @@ export function showPlacement(servers, chunks) {
 }
 
 export function showInstances(instances) {
+  const choice = byId('instance');
+  const names = ['db', ...instances.filter(each => each.nodes.length > 0).map(each => each.name)];
+  if (names.join() !== [...choice.options].map(option => option.value).join()) {
+    choice.replaceChildren(...names.map(name => new Option(name, name, false, name === choice.value)));
+  }
+  choice.parentElement.hidden = names.length === 1;
   byId('instances').parentElement.style.display = instances.length === 0 ? 'none' : '';
   show('instances', table(instances, '', [
     ['Instance', each => [each.name, element('small', each.problems.join('; '))], 'wrap'],

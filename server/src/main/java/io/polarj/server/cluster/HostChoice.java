@@ -1,4 +1,4 @@
-package io.polarj.server.instance;
+package io.polarj.server.cluster;
 
 import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.polarctrl.protocol.InstancesReply;
@@ -12,11 +12,11 @@ import org.jspecify.annotations.NullMarked;
  * Chooses the hosts of an instance: in different zones first, and then those with the fewest nodes.
  */
 @NullMarked
-final class HostChoice {
+public final class HostChoice {
   private HostChoice() {}
 
   /** Keeps the present hosts, preferring live ones. Returns too few if too few are live. */
-  static List<String> choose(
+  public static List<String> choose(
       int count, List<String> present, List<Host> candidates, InstancesReply pool) {
     List<String> chosen =
         new ArrayList<>(
