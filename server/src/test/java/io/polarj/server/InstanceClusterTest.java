@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -232,18 +233,19 @@ final class InstanceClusterTest {
   @Test
   @Tag("nightly")
   void aSleepingInstanceHasNoProcessAndWakesOnEachPort() throws Exception {
+    Files.writeString(
+        data.resolve(Settings.FILE), "\ninstance.spare = on", StandardOpenOption.APPEND);
     try (Cluster _ = start(RoleHosting.PROCESSES)) {
       run("instance create shop --set instance.sleep.after=1s");
       mark("shop");
       for (int each : List.of(spec("shop").primaryPort(), spec("shop").readPort())) {
         awaitState("shop", InstanceState.SLEEPING);
-        assertThat(ProcessHandle.current().children())
-            .noneMatch(child ->
-                List.of(child.info().arguments().orElse(new String[0]))
-                    .contains(data.resolve("instances/shop").toString()));
+        LongWait.until("the spare", () -> children().size() == 1);
+        long spare = children().getFirst().pid();
         assertThat(run("status --instance shop")).startsWith("sleeping");
         try (SqlSession sql = connect(each, "root")) {
           assertThat(sql.run(MARKER)).isEqualTo("shop");
+          assertThat(primaryOfShop().path("pid").asLong()).isEqualTo(spare);
         }
       }
     }
@@ -294,6 +296,10 @@ final class InstanceClusterTest {
       assertThat(run("instance list")).containsPattern("shop +sleeping");
       assertThat(sql("shop", MARKER)).isEqualTo("event");
     }
+  }
+
+  private static List<ProcessHandle> children() {
+    return ProcessHandle.current().children().toList();
   }
 
   private JsonNode primaryOfShop() throws IOException {

@@ -2,10 +2,16 @@ package io.polarj.server.cluster;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.polarj.polarctrl.instance.InstanceRecord;
+import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
+import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.route.ClientRouter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +25,22 @@ final class InstanceHost implements AutoCloseable {
 
   private final HostPlan pool;
   private final RoleHosting hosting;
+  private final Optional<SpareProcess> spare;
   private @Nullable EventLoopGroup routers;
 
   InstanceHost(HostPlan pool, RoleHosting hosting) {
     this.pool = pool;
     this.hosting = hosting;
+    spare =
+        hosting == RoleHosting.PROCESSES
+                && pool.runs(Host.Role.DATABASE)
+                && pool.settings().get(ClientKeys.INSTANCE_SPARE)
+            ? Optional.of(
+                new SpareProcess(
+                    pool.data(),
+                    ProcessLauncher.jvmOptions(
+                        pool.cluster(), pool.settings(), pool.node(NodeSpec.name(0), 0))))
+            : Optional.empty();
   }
 
   HostPlan pool() {
@@ -35,7 +52,29 @@ final class InstanceHost implements AutoCloseable {
   }
 
   Launcher launcher(Path data, ClusterIdentity cluster, Settings settings) {
-    return hosting.launcher(data, cluster, settings, pool.stopLimit());
+    return spare.isPresent()
+        ? new ProcessLauncher(data, cluster, settings, spare)
+        : hosting.launcher(data, cluster, settings, pool.stopLimit());
+  }
+
+  /** Prepares for the start of a sleeping instance's node, if it has one on this host. */
+  void expectWaking(InstanceRecord record) {
+    List<String> nodes = pool.cluster().hosts().nodesOf(record.spec(), name());
+    if (nodes.isEmpty()) {
+      forget(record);
+    } else {
+      spare.ifPresent(it ->
+          it.expect(
+              record.name(),
+              ProcessLauncher.jvmOptions(
+                  pool.cluster().forInstance(record),
+                  pool.settings().forInstance(record),
+                  RoleSpec.Node.of(record, nodes.getFirst()))));
+    }
+  }
+
+  void forget(InstanceRecord record) {
+    spare.ifPresent(it -> it.forget(record.name()));
   }
 
   synchronized EventLoop routerLoop() {
@@ -49,6 +88,7 @@ final class InstanceHost implements AutoCloseable {
 
   @Override
   public synchronized void close() {
+    spare.ifPresent(SpareProcess::close);
     if (routers != null) {
       routers.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }

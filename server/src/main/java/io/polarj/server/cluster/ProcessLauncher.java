@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /** Runs each role as a {@link RoleProcess}, with real sockets between them. */
@@ -23,19 +24,18 @@ final class ProcessLauncher implements Launcher {
   private final Settings settings;
   private final Networks networks;
   private final Handoff handoff;
-  private final RoleJvmOptions jvmOptions;
+  private final ClusterIdentity cluster;
+  private final Optional<SpareProcess> spare;
 
-  ProcessLauncher(Path data, ClusterIdentity cluster, Settings settings) {
+  ProcessLauncher(
+      Path data, ClusterIdentity cluster, Settings settings, Optional<SpareProcess> spare) {
+    this.cluster = cluster;
+    this.spare = spare;
     this.data = data;
     this.settings = settings;
     networks = Networks.separate(cluster, settings);
     handoff = new DescriptorHandoff(cluster);
-    jvmOptions =
-        new RoleJvmOptions(
-            settings,
-            LogMemberSpec.local(cluster).size(),
-            Runtime.getRuntime().availableProcessors(),
-            JavaCommand.inheritedOptions());
+
     try {
       logs = Files.createDirectories(data.resolve("log"));
     } catch (IOException e) {
@@ -47,7 +47,7 @@ final class ProcessLauncher implements Launcher {
   public Role launch(RoleSpec spec, LongConsumer onExit) {
     RoleProcess process =
         new RoleProcess(
-            spec.name(), command(spec), logs, spec instanceof RoleSpec.Node ? onExit : null);
+            spec.name(), () -> start(spec), logs, spec instanceof RoleSpec.Node ? onExit : null);
     try {
       process.awaitReady();
     } catch (RuntimeException e) {
@@ -60,13 +60,28 @@ final class ProcessLauncher implements Launcher {
         : process;
   }
 
-  private List<String> command(RoleSpec spec) {
-    List<String> options = new ArrayList<>(jvmOptions.of(spec));
+  static List<String> jvmOptions(ClusterIdentity cluster, Settings settings, RoleSpec spec) {
+    RoleJvmOptions choice =
+        new RoleJvmOptions(
+            settings,
+            LogMemberSpec.local(cluster).size(),
+            Runtime.getRuntime().availableProcessors(),
+            JavaCommand.inheritedOptions());
+    List<String> options = new ArrayList<>(choice.of(spec));
     options.add("-D" + Background.OWN_GROUP + "=true");
-    List<String> arguments = new ArrayList<>(List.of("role"));
-    arguments.addAll(spec.arguments());
+    return options;
+  }
+
+  private Process start(RoleSpec spec) throws IOException {
+    List<String> options = jvmOptions(cluster, settings, spec);
+    List<String> arguments = new ArrayList<>(spec.arguments());
     arguments.addAll(List.of("--data", data.toString()));
-    return JavaCommand.of(options, arguments);
+    Optional<Process> warm = spare.flatMap(it -> it.assign(options, arguments));
+    if (warm.isPresent()) {
+      return warm.get();
+    }
+    arguments.addFirst("role");
+    return RoleProcess.spawn(JavaCommand.of(options, arguments));
   }
 
   @Override

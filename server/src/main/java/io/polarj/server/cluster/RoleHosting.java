@@ -19,7 +19,7 @@ public enum RoleHosting {
     return switch (this) {
       case THREADS ->
           new ThreadLauncher(data, cluster, settings, settings.sharedLoops(), stopLimit);
-      case PROCESSES -> new ProcessLauncher(data, cluster, settings);
+      case PROCESSES -> new ProcessLauncher(data, cluster, settings, Optional.empty());
     };
   }
 }

@@ -35,8 +35,13 @@ final class RoleProcess implements Role {
   /** Leaves the processors to the first statements of a database node's successor. */
   private static final long FAILOVER_PAUSE_MILLIS = 1_000;
 
+  /** Starts each process of the role. */
+  interface Starter {
+    Process start() throws IOException;
+  }
+
   private final String name;
-  private final List<String> command;
+  private final Starter starter;
   private final Path log;
   private final CompletableFuture<String> firstReady = new CompletableFuture<>();
   private final RestartBackoff pause = new RestartBackoff();
@@ -52,13 +57,17 @@ final class RoleProcess implements Role {
    * For a database node: {@code onExit} gets the pid of each process that exits unexpectedly, and
    * may delay the restart.
    */
-  RoleProcess(String name, List<String> command, Path logDirectory, LongConsumer onExit) {
+  RoleProcess(String name, Starter starter, Path logDirectory, LongConsumer onExit) {
     this.onExit = onExit;
     this.name = name;
-    this.command = command;
+    this.starter = starter;
     this.log = logDirectory.resolve(name + ".log");
     this.supervisor =
         Thread.ofPlatform().name("keeper-" + name).daemon(true).start(this::supervise);
+  }
+
+  static Process spawn(List<String> command) throws IOException {
+    return new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 
   /** Waits until the role first serves, and returns its description. */
@@ -125,7 +134,7 @@ final class RoleProcess implements Role {
   /** Runs the process once, and returns why it exited or failed to start. */
   private String runOnce() throws InterruptedException {
     try {
-      Process started = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Process started = starter.start();
       process = started;
       if (closing) {
         stop(started);

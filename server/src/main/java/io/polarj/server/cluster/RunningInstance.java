@@ -93,6 +93,9 @@ final class RunningInstance implements AutoCloseable {
     if (spec.ownPort() == 0 || spec.replicas() > 0) {
       router.listen(spec.readPort());
     }
+    if (record.state() == InstanceState.SLEEPING) {
+      host.expectWaking(record);
+    }
     if (record.state().holdsClients()) {
       announce();
       return;
@@ -103,6 +106,7 @@ final class RunningInstance implements AutoCloseable {
     gate.open(true);
     router.retryNow();
     roles.converge(record, this::announce);
+    host.forget(record);
   }
 
   private void announce() {
@@ -114,6 +118,7 @@ final class RunningInstance implements AutoCloseable {
 
   @Override
   public void close() {
+    host.forget(started);
     RunningRoles.closeInOrder(
         () -> directory.announce(Optional.empty()), router::stopListening, roles, router);
   }

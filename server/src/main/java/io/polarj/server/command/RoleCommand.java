@@ -3,6 +3,7 @@ package io.polarj.server.command;
 import io.polarj.server.cluster.Background;
 import io.polarj.server.cluster.RoleContext;
 import io.polarj.server.cluster.RoleSpec;
+import io.polarj.server.cluster.SpareProcess;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Instance;
 import io.polarj.server.config.LogMemberSpec;
@@ -40,7 +41,8 @@ public final class RoleCommand implements Callable<Integer> {
     replica,
     proxy,
     lognode,
-    pageserver
+    pageserver,
+    spare
   }
 
   @Mixin private final DataOption data = new DataOption();
@@ -119,6 +121,9 @@ public final class RoleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (name == Name.spare) {
+      return ofPlain(SpareProcess.awaitAssignment(data.path())).call();
+    }
     Thread input = Background.haltAtEndOfInput(0);
     ClusterIdentity cluster = ClusterIdentity.require(data.ofAnyInstance());
     Settings settings = Settings.read(data.ofAnyInstance());
@@ -162,6 +167,7 @@ public final class RoleCommand implements Callable<Integer> {
           new RoleSpec.ChunkServer(node, wal == null ? settings.walFile(node) : wal);
       case lognode -> logMember(cluster, LogMemberSpec.Kind.LOGNODE);
       case pageserver -> logMember(cluster, LogMemberSpec.Kind.PAGESERVER);
+      case spare -> throw new IllegalStateException("a spare process has no role yet");
       case polarswitch -> new RoleSpec.PolarSwitch();
       case proxy -> new RoleSpec.Proxy(proxyPort(settings));
       case primary ->

@@ -46,6 +46,12 @@ public final class ClientKeys {
           ScheduleTypes.period(),
           "off",
           "Time without a client after which an instance other than db stops its processes. The next client wakes it.");
+  public static final Setting<Boolean> INSTANCE_SPARE =
+      SUBJECT.declare(
+          "instance.spare",
+          flag(),
+          "off",
+          "Whether each database host keeps an idle process, in which the next instance starts or wakes sooner.");
   public static final Setting<Integer> MAX_CONNECTIONS =
       SUBJECT.declare(
           "max.connections",

@@ -17,7 +17,9 @@ final class RoleProcessTest {
   void roleIsRestartedEvenIfItsLogCannotBeWritten() {
     Path starts = directory.resolve("starts");
     List<String> command = List.of("sh", "-c", "echo >> \"$0\"; echo ready x", starts.toString());
-    try (RoleProcess role = new RoleProcess("role", command, directory.resolve("gone/log"), null)) {
+    try (RoleProcess role =
+        new RoleProcess(
+            "role", () -> RoleProcess.spawn(command), directory.resolve("gone/log"), null)) {
       assertThat(role.awaitReady()).isEqualTo("x");
       Awaitility.await().atMost(1, MINUTES).until(() -> Files.size(starts) > 1);
     }
