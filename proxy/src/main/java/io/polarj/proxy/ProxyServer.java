@@ -90,7 +90,8 @@ public final class ProxyServer implements AutoCloseable {
             loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
     listener =
         Listeners.EPOLL.open(
-            "the proxy's port", this::accept); // The group has loaded the native library.
+            "the proxy's port",
+            client -> accept(client, () -> {})); // The group has loaded the native library.
     PeriodicTask.start(group, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -133,14 +134,15 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   /** Called on the loop. */
-  private ClientHandler serve(Channel client, EventLoop loop, ClientThread thread) {
+  private ClientHandler serve(
+      Channel client, EventLoop loop, ClientThread thread, Runnable onClose) {
     client.config().setOption(ChannelOption.TCP_NODELAY, true);
     client.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     ClientHandler handler =
         new ClientHandler(client, shared, thread, thread == null ? stateOf(loop) : null);
     handler.start(loop);
     clients.add(handler);
-    var _ = handler.clientClosed().thenRun(() -> clients.remove(handler));
+    var _ = handler.clientClosed().thenRun(() -> clients.remove(handler)).thenRun(onClose);
     if (stopping) {
       handler.disconnect(); // It was accepted just before the port closed.
     }
@@ -169,28 +171,30 @@ public final class ProxyServer implements AutoCloseable {
         positions::linkClosed);
   }
 
-  private void serveOnOwnThread(Channel client) {
+  private void serveOnOwnThread(Channel client, Runnable onClose) {
     ClientThread thread = new ClientThread();
     threads.add(thread);
-    thread.start(() -> serve(client, thread.eventLoop(), thread));
+    thread.start(() -> serve(client, thread.eventLoop(), thread, onClose));
   }
 
-  private void accept(Channel client) {
+  /** Serves an unregistered channel, which may have been accepted elsewhere. */
+  public void accept(Channel client, Runnable onClose) {
     if (shared.localNodes().isEmpty()) {
       EventLoop loop = group.next();
-      loop.execute(() -> serve(client, loop, null));
+      loop.execute(() -> serve(client, loop, null, onClose));
     } else {
-      serveOnOwnThread(client);
+      serveOnOwnThread(client, onClose);
     }
   }
 
-  /**
-   * Closes the port and waits until every session has ended between two transactions. Call after
-   * {@link #listen}.
-   */
+  /** Closes the port and waits until every session has ended between two transactions. */
   public void drain(Drain plan, Duration limit) {
     stopping = true;
-    listener.close().awaitUninterruptibly();
+    if (listener.isRegistered()) {
+      listener.close().awaitUninterruptibly();
+    } else {
+      listener.unsafe().closeForcibly();
+    }
     CompletableFuture<?>[] drained =
         clients.stream().map(client -> client.drain(plan)).toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(drained)

@@ -187,7 +187,7 @@ final class InstanceClusterTest {
       refused(line, "belongs to the instance");
     }
     refused("branch create b --port " + spec("copy").primaryPort(), "taken by instance copy");
-    run("instance set copy --set proxy=off --set instance.sleep.after=1s");
+    run("instance set copy --set instance.sleep.after=1s");
     try (ServerSocket _ =
         new ServerSocket(spec("copy").primaryPort(), 1, InetAddress.getLoopbackAddress())) {
       refused("instance start copy", "cannot listen");
@@ -236,9 +236,10 @@ final class InstanceClusterTest {
     Files.writeString(
         data.resolve(Settings.FILE), "\ninstance.spare = on", StandardOpenOption.APPEND);
     try (Cluster _ = start(RoleHosting.PROCESSES)) {
-      run("instance create shop --set instance.sleep.after=1s");
+      run("instance create shop --set instance.sleep.after=1s --set proxy=on");
       mark("shop");
-      for (int each : List.of(spec("shop").primaryPort(), spec("shop").readPort())) {
+      for (int each :
+          List.of(spec("shop").proxyPort(), spec("shop").primaryPort(), spec("shop").readPort())) {
         awaitState("shop", InstanceState.SLEEPING);
         LongWait.until("the spare", () -> children().size() == 1);
         long spare = children().getFirst().pid();

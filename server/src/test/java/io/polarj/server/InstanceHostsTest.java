@@ -149,14 +149,14 @@ final class InstanceHostsTest {
     assertThat(Tool.run("host", "wait", "--data", data(1).toString()).out())
         .contains("instance lone has no replica");
 
-    run(1, "instance set pair --set proxy=off --set instance.sleep.after=1s");
+    run(1, "instance set pair --set instance.sleep.after=1s");
     for (int host : ALL) {
       LongWait.until(
           "sleep",
           () ->
               new InstanceDirectory(data(1), "pair").read().orElseThrow().state()
                   == InstanceState.SLEEPING);
-      assertThat(sql(host, spec("pair").firstPort() + host % 2, "SHOW DATABASES LIKE 'marker%'"))
+      assertThat(sql(host, spec("pair").firstPort() + host - 1, "SHOW DATABASES LIKE 'marker%'"))
           .isEqualTo("marker_pair");
     }
     run(3, "instance delete lone");

@@ -8,6 +8,7 @@ import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientRouter;
+import io.polarj.server.route.Destination;
 import io.polarj.server.route.Handoff;
 import io.polarj.server.route.RelayHandoff;
 import io.polarj.server.route.TopologyRoutes;
@@ -64,9 +65,16 @@ final class DatabaseNodes implements AutoCloseable {
         return; // PolarCtrl has lost its database and is relearning the topology.
       }
       current = next.topology();
-      router.route(new TopologyRoutes(next, local, primaryPort, readOnlyPort), !now.equals(before));
+      TopologyRoutes routes = new TopologyRoutes(next, local, primaryPort, readOnlyPort);
+      router.route(
+          port -> isProxyPort(port) ? List.of(Destination.PROXY) : routes.apply(port),
+          !now.equals(before));
       onView.run();
     });
+  }
+
+  private boolean isProxyPort(int port) {
+    return cluster.instance().record().filter(it -> it.spec().proxyPort() == port).isPresent();
   }
 
   private Optional<Address> relayAddress(String name) {

@@ -64,6 +64,7 @@ final class InstanceRoles implements AutoCloseable {
       proxy.close();
     } else if (settings.get(ClientKeys.PROXY) && proxy.names().isEmpty()) {
       proxy.start(List.of(new RoleSpec.Proxy(spec.proxyPort())));
+      router.retryNow();
     }
     nodes.running().stream().filter(name -> !wanted.contains(name)).forEach(nodes::remove);
     forgetNodesOfLostHosts(spec);

@@ -197,7 +197,13 @@ public sealed interface RoleSpec {
 
     @Override
     public Role start(RoleContext in) {
-      return new ProxyRole(in.data(), in.cluster(), in.settings(), in.networks(), port);
+      ProxyRole proxy = new ProxyRole(in.data(), in.cluster(), in.settings(), in.networks(), port);
+      if (!in.cluster().instance().isDefault()) {
+        in.router()
+            .ifPresentOrElse(
+                router -> router.put(name(), proxy), () -> proxy.receiveClients(in.cluster()));
+      }
+      return proxy;
     }
   }
 }

@@ -28,6 +28,7 @@ final class RunningInstance implements AutoCloseable {
   private final InstanceRecord started;
   private final InstanceDirectory directory;
   private final Address address;
+  private final boolean hasProxy;
   private final ClientGate gate;
   private final ClientRouter router;
   private @Nullable InstanceRoles roles;
@@ -40,6 +41,7 @@ final class RunningInstance implements AutoCloseable {
     directory = new InstanceDirectory(host.pool().data(), record.name());
     Settings settings = Settings.read(directory.path());
     address = new Address(settings.sqlHost(), record.spec().primaryPort());
+    hasProxy = settings.get(ClientKeys.PROXY);
     EventLoop loop = host.routerLoop();
     gate = new ClientGate(loop, onWaiting);
     router =
@@ -92,6 +94,11 @@ final class RunningInstance implements AutoCloseable {
     router.listen(spec.primaryPort());
     if (spec.ownPort() == 0 || spec.replicas() > 0) {
       router.listen(spec.readPort());
+    }
+    if (hasProxy && spec.hosts().contains(host.name())) {
+      router.listen(spec.proxyPort());
+    } else {
+      router.stopListening(spec.proxyPort());
     }
     if (record.state() == InstanceState.SLEEPING) {
       host.expectWaking(record);

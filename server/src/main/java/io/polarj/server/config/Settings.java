@@ -209,13 +209,10 @@ public final class Settings {
 
   /** The settings of an instance, given these of its pool. */
   public Settings forInstance(InstanceRecord record) {
-    SettingValues own = new SettingValues(InstanceSettings.merge(values.assignments(), record));
-    own.require(
-        own.get(ClientKeys.INSTANCE_SLEEP_AFTER).isEmpty() || !own.get(ClientKeys.PROXY),
-        ClientKeys.PROXY,
-        "off with",
-        ClientKeys.INSTANCE_SLEEP_AFTER);
-    return new Settings(own, List.of(), dataDirectory);
+    return new Settings(
+        new SettingValues(InstanceSettings.merge(values.assignments(), record)),
+        List.of(),
+        dataDirectory);
   }
 
   public <T> T get(Setting<T> setting) {

@@ -1,5 +1,6 @@
 package io.polarj.server.proxy;
 
+import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.IdleMode;
@@ -23,6 +24,10 @@ import io.polarj.server.config.StopProgress;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Reporter;
 import io.polarj.server.role.Role;
+import io.polarj.server.route.ClientAcceptor;
+import io.polarj.server.route.DescriptorReceiver;
+import io.polarj.server.route.Destination;
+import io.polarj.server.route.Endpoint;
 import io.polarj.server.security.SqlTls;
 import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
@@ -31,13 +36,14 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The cluster endpoint. It learns the topology from PolarCtrl and stores nothing. */
-public final class ProxyRole implements Role {
+public final class ProxyRole implements Role, ClientAcceptor {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyRole.class);
 
   /** The default port is the last one below the cluster's internal ports. */
@@ -55,8 +61,13 @@ public final class ProxyRole implements Role {
   private final Network network;
   private final TopologyClient topology;
   private final Reporter reporter;
+  private Optional<DescriptorReceiver> receiver = Optional.empty();
+  private volatile boolean stopping;
 
-  /** Starts serving at once. Clients wait until there is a primary. */
+  /**
+   * Starts serving at once. Clients wait until there is a primary. The port of a further instance
+   * belongs to its router, because it stays open while the instance sleeps.
+   */
   public ProxyRole(
       Path data, ClusterIdentity cluster, Settings settings, Networks networks, int port) {
     address = new Address(settings.sqlHost(), port);
@@ -79,7 +90,9 @@ public final class ProxyRole implements Role {
                 ? Locality.ONE_HOST
                 : Locality.of(cluster.host(), Runtime.getRuntime().availableProcessors()));
     try {
-      server.listen(settings.get(ClientKeys.MYSQL_HOST), port);
+      if (cluster.instance().isDefault()) {
+        server.listen(settings.get(ClientKeys.MYSQL_HOST), port);
+      }
     } catch (IOException e) {
       server.close();
       throw new StartException(e.getMessage(), e);
@@ -129,6 +142,21 @@ public final class ProxyRole implements Role {
     }
   }
 
+  /** Takes clients from the supervisor's process. */
+  public void receiveClients(ClusterIdentity cluster) {
+    receiver = Optional.of(new DescriptorReceiver(cluster, Destination.PROXY.node(), this));
+  }
+
+  @Override
+  public boolean accepts(Endpoint endpoint) {
+    return !stopping;
+  }
+
+  @Override
+  public void accept(Endpoint endpoint, Channel client, Runnable onClose) {
+    server.accept(client, onClose);
+  }
+
   private ServiceInfo report() {
     ProxyServer.Counters counters = server.counters();
     Map<String, String> details =
@@ -159,6 +187,7 @@ public final class ProxyRole implements Role {
 
   @Override
   public void close() {
+    stopping = true;
     Drain drain = new Drain(SystemClock.INSTANCE.nanoTime(), onlyProxy ? 0 : drainLimit.toNanos());
     Duration limit = drainLimit.plusNanos(drain.servingNanos());
     try (StopProgress _ = StopProgress.countDown(logDirectory, "the proxy's clients", limit)) {
@@ -169,5 +198,6 @@ public final class ProxyRole implements Role {
     network.close();
     loop.close();
     server.close();
+    receiver.ifPresent(DescriptorReceiver::close);
   }
 }
