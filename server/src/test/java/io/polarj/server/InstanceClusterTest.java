@@ -6,20 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.platform.disk.Directories;
 import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.instance.InstanceSpec;
+import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.polarctrl.protocol.InstanceRequest;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.admin.VolumeAdmin;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.RoleHosting;
 import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.StandbyVerb;
+import io.polarj.server.standby.UnprotectedInstances;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -126,9 +134,18 @@ final class InstanceClusterTest {
       assertThat(admin.text("/metrics"))
           .contains(
               "polarj_db_role{database=\"shop\",node=\"replica-1\",role=\"primary\"} 1",
+              "polarj_db_proxy_commands_total{database=\"shop\",proxy=\"proxy\",target=\"primary\"}",
               "polarj_db_role{node=\"primary\",role=\"primary\"} 1");
       assertThat(admin.get("/v1/instances").findValuesAsText("parent")).containsExactly("shop", "");
 
+      try (SqlSession _ = connect(spec("shop").primaryPort(), "owner");
+          SiteClient source = SiteClient.local(data)) {
+        assertThat(admin.get("/v1/sessions?instance=shop").findValuesAsText("user"))
+            .contains("owner");
+        assertThat(admin.get("/v1/sessions").findValuesAsText("user")).doesNotContain("owner");
+        assertThat(UnprotectedInstances.askSource(source).orElseThrow())
+            .contains("instances copy, shop;");
+      }
       mistakesAreRefused();
       aDeletedInstanceReturnsUntilItIsPurged();
       assertThat(bystander.run(MARKER)).isEqualTo("db");
@@ -158,7 +175,7 @@ final class InstanceClusterTest {
     }
   }
 
-  private void aDeletedInstanceReturnsUntilItIsPurged() {
+  private void aDeletedInstanceReturnsUntilItIsPurged() throws IOException {
     run("instance delete copy");
     assertThat(run("instance list")).contains("purged in 24 h");
     refused("sql --instance copy -e DO(1)", "does not serve");
@@ -170,7 +187,16 @@ final class InstanceClusterTest {
       refused(line, "belongs to the instance");
     }
     refused("branch create b --port " + spec("copy").primaryPort(), "taken by instance copy");
+    run("instance set copy --set instance.sleep.after=1s");
+    try (ServerSocket _ =
+        new ServerSocket(spec("copy").primaryPort(), 1, InetAddress.getLoopbackAddress())) {
+      refused("instance start copy", "cannot listen");
+      LongWait.until(
+          "host wait names it",
+          () -> tool("host wait --timeout 0").err().contains("of instance copy does not serve"));
+    }
     run("instance start copy");
+    awaitState("copy", InstanceState.SLEEPING);
     assertThat(sql("copy", MARKER)).isEqualTo("copy");
     run("instance delete copy --purge");
     assertThat(run("instance list") + run("ctl volumes") + run("ctl snapshot list shop"))
@@ -196,6 +222,85 @@ final class InstanceClusterTest {
         assertThat(neighbour.run(MARKER)).isEqualTo("other");
       }
     }
+  }
+
+  private InstanceRecord awaitState(String name, InstanceState state) {
+    InstanceDirectory directory = new InstanceDirectory(data, name);
+    LongWait.until(name + " " + state, () -> directory.read().orElseThrow().state() == state);
+    return directory.read().orElseThrow();
+  }
+
+  @Test
+  @Tag("nightly")
+  void aSleepingInstanceHasNoProcessAndWakesOnEachPort() throws Exception {
+    Files.writeString(
+        data.resolve(Settings.FILE), "\ninstance.spare = on", StandardOpenOption.APPEND);
+    try (Cluster _ = start(RoleHosting.PROCESSES)) {
+      run("instance create shop --set instance.sleep.after=1s --set proxy=on");
+      mark("shop");
+      for (int each :
+          List.of(spec("shop").proxyPort(), spec("shop").primaryPort(), spec("shop").readPort())) {
+        awaitState("shop", InstanceState.SLEEPING);
+        LongWait.until("the spare", () -> children().size() == 1);
+        long spare = children().getFirst().pid();
+        assertThat(run("status --instance shop")).startsWith("sleeping");
+        try (SqlSession sql = connect(each, "root")) {
+          assertThat(sql.run(MARKER)).isEqualTo("shop");
+          assertThat(primaryOfShop().path("pid").asLong()).isEqualTo(spare);
+        }
+      }
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void sleepMissesNoClientEventOrBackup() throws Exception {
+    try (Cluster _ = start(RoleHosting.THREADS);
+        CtlClient admin = CtlClient.local(data)) {
+      run(
+          "instance create shop --set instance.sleep.after=1s --set backup.archive="
+              + root.resolve("backups"));
+      mark("shop");
+      for (String state : List.of("QUIESCING|SLEEPING", "SLEEPING")) {
+        // PolarCtrl has each state before the host has acted on it.
+        try (RemoteCtrl ctrl = RemoteCtrl.open(data)) {
+          LongWait.until(
+              state,
+              () ->
+                  ctrl.ctrl()
+                      .instances(InstanceRequest.Read::new)
+                      .records()
+                      .getFirst()
+                      .state()
+                      .name()
+                      .matches(state));
+        }
+        assertThat(sql("shop", "DO SLEEP(2); " + MARKER)).isEqualTo("shop");
+      }
+
+      sql(
+          "shop",
+          "CREATE EVENT app.e ON SCHEDULE AT NOW() + INTERVAL 6 SECOND DO UPDATE app.marker SET name = 'event'");
+      long generation = awaitState("shop", InstanceState.SLEEPING).generation();
+      assertThat(admin.text("/metrics"))
+          .contains("polarj_db_instance_sleeping{database=\"shop\"} 1");
+      refused("ctl volume delete shop --yes --force", "belongs to the instance");
+      run("instance create copy --from shop");
+      assertThat(sql("copy", MARKER)).isEqualTo("event");
+      assertThat(awaitState("shop", InstanceState.SLEEPING).generation()).isEqualTo(generation);
+
+      run("instance set shop --set backup.schedule=1h --set backup.verify.period=off");
+      assertThat(awaitState("shop", InstanceState.SLEEPING).wakeMillis())
+          .isBetween(System.currentTimeMillis(), System.currentTimeMillis() + 3_600_000);
+    }
+    try (Cluster _ = start(RoleHosting.THREADS)) {
+      assertThat(run("instance list")).containsPattern("shop +sleeping");
+      assertThat(sql("shop", MARKER)).isEqualTo("event");
+    }
+  }
+
+  private static List<ProcessHandle> children() {
+    return ProcessHandle.current().children().toList();
   }
 
   private JsonNode primaryOfShop() throws IOException {
@@ -260,6 +365,9 @@ final class InstanceClusterTest {
         SqlSession branch = connect(port + 50, "root")) {
       assertThat(branch.run(MARKER)).isEqualTo("db");
       mark("branch-old");
+      assertThat(spec("branch-old").hasBlock()).isFalse();
+      run("instance set branch-old --replicas 1 --set proxy=on");
+      assertEveryPortLeadsTo("branch-old");
       run("instance create child --from branch-old");
     }
     Directories.delete(data.resolve("polarctrl"));

@@ -46,6 +46,9 @@ public record ServiceInfo(
    */
   public static final String SPARE_BYTES = "spare_bytes";
 
+  /** The detail of a node that may sleep: the wall-clock time of its next work, in milliseconds. */
+  public static final String IDLE_UNTIL = "idle_until";
+
   /** The state of a log node or page server that is a member of the log and works. */
   public static final String SERVING = "serving";
 

@@ -8,6 +8,7 @@ import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientRouter;
+import io.polarj.server.route.Destination;
 import io.polarj.server.route.Handoff;
 import io.polarj.server.route.RelayHandoff;
 import io.polarj.server.route.TopologyRoutes;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One instance's nodes on this host, and the router of its client ports. Each instance has a router
+ * One instance's nodes on this host, and the routes of its client ports. Each instance has a router
  * and a handoff of its own, so its failovers disconnect only its own clients. Thread-safe.
  */
 @NullMarked
@@ -36,7 +37,7 @@ final class DatabaseNodes implements AutoCloseable {
   /** {@code owns} tells whether a node of that name would run on this host. */
   DatabaseNodes(
       ClusterIdentity cluster,
-      String listenHost,
+      ClientRouter router,
       Launcher launcher,
       TopologyConnection topology,
       Predicate<String> owns) {
@@ -51,11 +52,8 @@ final class DatabaseNodes implements AutoCloseable {
             .networks()
             .relayTls()
             .map(tls -> new RelayHandoff(direct, this::relayAddress, tls));
-    router = new ClientRouter(listenHost, relay.orElse(direct));
-  }
-
-  ClientRouter router() {
-    return router;
+    this.router = router;
+    router.attach(relay.orElse(direct));
   }
 
   /** Routes by PolarCtrl's views from now on. {@code onView} must not block. */
@@ -67,9 +65,16 @@ final class DatabaseNodes implements AutoCloseable {
         return; // PolarCtrl has lost its database and is relearning the topology.
       }
       current = next.topology();
-      router.route(new TopologyRoutes(next, local, primaryPort, readOnlyPort), !now.equals(before));
+      TopologyRoutes routes = new TopologyRoutes(next, local, primaryPort, readOnlyPort);
+      router.route(
+          port -> isProxyPort(port) ? List.of(Destination.PROXY) : routes.apply(port),
+          !now.equals(before));
       onView.run();
     });
+  }
+
+  private boolean isProxyPort(int port) {
+    return cluster.instance().record().filter(it -> it.spec().proxyPort() == port).isPresent();
   }
 
   private Optional<Address> relayAddress(String name) {
@@ -103,23 +108,20 @@ final class DatabaseNodes implements AutoCloseable {
     topology.execute(TopologyAction.FORGET, name, 0);
   }
 
-  /** The clients that a stopping node disconnects should choose another host. */
   void stopRouting() {
-    router.stopListening();
     topology.observe(_ -> {});
   }
 
   /** Stops the primary last, so that it hands its role only to a node of another host. */
   @Override
   public void close() {
-    try (router) {
-      stopRouting();
-      Comparator<String> primaryLast =
-          Comparator.comparing(name -> name.equals(current.appointment().node()));
-      for (String name : nodes.names().stream().sorted(primaryLast).toList()) {
-        nodes.stop(name);
-        current.member(name).ifPresent(member -> topology.reportExit(name, member.pid()));
-      }
+
+    stopRouting();
+    Comparator<String> primaryLast =
+        Comparator.comparing(name -> name.equals(current.appointment().node()));
+    for (String name : nodes.names().stream().sorted(primaryLast).toList()) {
+      nodes.stop(name);
+      current.member(name).ifPresent(member -> topology.reportExit(name, member.pid()));
     }
   }
 }

@@ -17,6 +17,8 @@ import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.protocol.VolumeInfo;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Host;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.PortRange;
 import io.polarj.server.config.Settings;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -97,16 +100,19 @@ public final class InstanceRecords {
   }
 
   public InstancesReply read() {
-    return read("");
+    return ask(InstanceRequest.Read::new);
   }
 
-  InstancesReply readAsHost() {
-    return read(cluster.hosts().self().name());
+  /** Tells PolarCtrl that this host runs, and returns the digest of the records. */
+  long heartbeat() {
+    Host self = cluster.hosts().self();
+    return ask(id -> new InstanceRequest.Heartbeat(id, self.name(), self.runs(Host.Role.DATABASE)))
+        .digest();
   }
 
-  private InstancesReply read(String host) {
+  private InstancesReply ask(LongFunction<InstanceRequest> request) {
     try {
-      return ctrl.instances(id -> new InstanceRequest.Read(id, host));
+      return ctrl.instances(request);
     } catch (IOException e) {
       throw refused(e);
     }
@@ -129,13 +135,13 @@ public final class InstanceRecords {
 
   /** Gives the record a block of ports, and stores it. Another command may take the block first. */
   public InstanceRecord create(InstanceRecord record) {
-    InstanceRecord placed = withFreePorts(record);
+    InstanceRecord placed = withInitialPorts(record);
     try {
       return ctrl.instances(id -> new InstanceRequest.Create(id, placed))
           .withId(record.id())
           .orElseThrow();
     } catch (IOException e) {
-      if (hasStatus(e, CtrlStatus.ALREADY_EXISTS) && !withFreePorts(record).equals(placed)) {
+      if (hasStatus(e, CtrlStatus.ALREADY_EXISTS) && !withInitialPorts(record).equals(placed)) {
         return create(record);
       }
       throw refused(e);
@@ -199,7 +205,20 @@ public final class InstanceRecords {
     InstanceOrigin origin =
         InstanceOrigin.cloneOf(known.parent(), parent, known.family())
             .withSnapshot(volume.parent() == parent ? volume.parentSnapshot() : known.snapshot());
-    return withFreePorts(local.withStorage(origin, volume.id()).next(local.state()));
+    return withInitialPorts(local.withStorage(origin, volume.id()).next(local.state()));
+  }
+
+  /** The default range may belong to another cluster, which a branch of release 0.5 left alone. */
+  private InstanceRecord withInitialPorts(InstanceRecord record) {
+    return record.name().startsWith(Instance.BRANCH_PREFIX)
+            && settings.get(ClientKeys.INSTANCE_PORTS).isEmpty()
+        ? record
+        : withBlock(record);
+  }
+
+  /** Chooses a block of ports unless the record has one. Stores nothing. */
+  public InstanceRecord withBlock(InstanceRecord record) {
+    return record.spec().hasBlock() ? record : withFreePorts(record);
   }
 
   private InstanceRecord withFreePorts(InstanceRecord record) {

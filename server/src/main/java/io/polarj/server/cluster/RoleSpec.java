@@ -118,7 +118,7 @@ public sealed interface RoleSpec {
     public static Node of(InstanceRecord instance, String name) {
       int number = NodeSpec.numberOf(name);
       int primaryPort = instance.spec().primaryPort();
-      int readPort = instance.isLocal() ? primaryPort : instance.spec().readPort();
+      int readPort = instance.spec().readPort();
       return new Node(
           new NodeSpec(name, number, number == 0 ? primaryPort : readPort, primaryPort, true),
           readPort,
@@ -197,7 +197,13 @@ public sealed interface RoleSpec {
 
     @Override
     public Role start(RoleContext in) {
-      return new ProxyRole(in.data(), in.cluster(), in.settings(), in.networks(), port);
+      ProxyRole proxy = new ProxyRole(in.data(), in.cluster(), in.settings(), in.networks(), port);
+      if (!in.cluster().instance().isDefault()) {
+        in.router()
+            .ifPresentOrElse(
+                router -> router.put(name(), proxy), () -> proxy.receiveClients(in.cluster()));
+      }
+      return proxy;
     }
   }
 }

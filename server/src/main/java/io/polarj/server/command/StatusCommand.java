@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.platform.net.Address;
+import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.polarctrl.protocol.NodeStatus;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceKind;
@@ -27,6 +28,7 @@ import io.polarj.server.health.CtrlFindings;
 import io.polarj.server.health.Finding;
 import io.polarj.server.node.NodeRow;
 import io.polarj.server.security.ClusterSecurity;
+import io.polarj.server.standby.UnprotectedInstances;
 import io.polarj.storage.protocol.DiskState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -72,6 +74,15 @@ public final class StatusCommand implements Callable<Integer> {
         throw new StartException(
             "a branch has no status until `polarj upgrade finalize`; see `polarj branch list`");
       }
+      if (database.record().filter(it -> it.state() == InstanceState.SLEEPING).isPresent()) {
+        System.out.println(
+            json
+                ? toJson(true, List.of(), List.of(), Map.of(), List.of(), List.of())
+                    .put("sleeping", true)
+                    .toPrettyString()
+                : "sleeping: the next client wakes instance " + database.name());
+        return 0;
+      }
       StatusReply status = remote.ctrl().status(database.scope());
       List<NodeRow> nodes = NodeRow.of(topology.view(), status.services());
       Map<Address, String> instances =
@@ -101,6 +112,10 @@ public final class StatusCommand implements Callable<Integer> {
             .forEach(StatusCommand::print);
         nodes.forEach(node -> System.out.println(node.text()));
         proxies(status).forEach(StatusCommand::print);
+        if (nodes.stream().anyMatch(NodeRow::isRemoteStandby)) {
+          UnprotectedInstances.warning(UnprotectedInstances.names(data.path()))
+              .ifPresent(System.out::println);
+        }
         if (!writable(nodes)) {
           System.out.println("no node takes writes");
         }

@@ -39,7 +39,19 @@ public final class ClientKeys {
           "instance.ports",
           PortRange.OR_EMPTY,
           "",
-          "Range from which each new instance or branch gets ten ports. If empty, the 1,000 ports from the cluster's first port plus 200.");
+          "Range from which each new instance gets ten ports. If empty, the 1,000 ports from the cluster's first port plus 200. A new branch gets them only if this is set.");
+  public static final Setting<Optional<Duration>> INSTANCE_SLEEP_AFTER =
+      SUBJECT.declare(
+          "instance.sleep.after",
+          ScheduleTypes.period(),
+          "off",
+          "Time without a client after which an instance other than db stops its processes. The next client wakes it.");
+  public static final Setting<Boolean> INSTANCE_SPARE =
+      SUBJECT.declare(
+          "instance.spare",
+          flag(),
+          "off",
+          "Whether each database host keeps an idle process, in which the next instance starts or wakes sooner.");
   public static final Setting<Integer> MAX_CONNECTIONS =
       SUBJECT.declare(
           "max.connections",

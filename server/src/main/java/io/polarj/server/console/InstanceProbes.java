@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.polarctrl.protocol.CtrlStatus;
+import io.polarj.polarctrl.protocol.RefusedException;
+import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.server.PolarCtrlServer;
 import io.polarj.polarctrl.state.Operator;
 import io.polarj.polarctrl.view.InstanceView;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +33,10 @@ import org.slf4j.LoggerFactory;
 final class InstanceProbes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InstanceProbes.class);
   private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
+  private static final long UNUSED_SECONDS = 90;
 
   /** An instance with its nodes. One that should not be running has none. */
-  record Reading(InstanceRecord record, List<DatabaseProbe.Node> nodes) {
+  record Reading(InstanceRecord record, List<DatabaseProbe.Node> nodes, List<ServiceInfo> proxies) {
     /** Whether it should take writes and does not, or a host cannot apply its record. */
     boolean failing() {
       return !record.problems().isEmpty()
@@ -50,6 +55,7 @@ final class InstanceProbes implements AutoCloseable {
   private final ClusterIdentity pool;
   private final Settings settings;
   private final Map<String, DatabaseProbe> probes = new HashMap<>();
+  private long reads;
 
   InstanceProbes(ClusterIdentity pool, Settings settings) {
     this.pool = pool;
@@ -64,16 +70,12 @@ final class InstanceProbes implements AutoCloseable {
     List<CompletableFuture<Reading>> readings = new ArrayList<>();
     for (InstanceRecord record : records) {
       if (record.state() == InstanceState.RUNNING) {
-        String key = record.scope() + ":" + record.spec().primaryPort();
-        ClusterIdentity cluster = pool.forInstance(record);
-        DatabaseProbe probe =
-            probes.computeIfAbsent(
-                key, _ -> new DatabaseProbe(cluster, Networks.separate(cluster, settings)));
-        unused.remove(key);
+        DatabaseProbe probe = probe(record);
+        unused.values().remove(probe);
         readings.add(
             CompletableFuture.supplyAsync(() -> read(record, probe), Thread::startVirtualThread));
       } else {
-        readings.add(CompletableFuture.completedFuture(new Reading(record, List.of())));
+        readings.add(CompletableFuture.completedFuture(new Reading(record, List.of(), List.of())));
       }
     }
     probes.keySet().removeAll(unused.keySet());
@@ -81,12 +83,39 @@ final class InstanceProbes implements AutoCloseable {
     return readings.stream().map(CompletableFuture::join).toList();
   }
 
+  private DatabaseProbe probe(InstanceRecord record) {
+    long number = ++reads;
+    CompletableFuture.delayedExecutor(UNUSED_SECONDS, TimeUnit.SECONDS)
+        .execute(() -> closeUnlessReadAfter(number));
+    ClusterIdentity cluster = pool.forInstance(record);
+    return probes.computeIfAbsent(
+        record.scope() + ":" + record.spec().primaryPort() + ":" + record.spec().firstPort(),
+        _ -> new DatabaseProbe(cluster, Networks.separate(cluster, settings)));
+  }
+
+  synchronized DatabaseProbe named(PolarCtrlServer ctrl, String name) {
+    return Await.done("PolarCtrl", ctrl.ask(Operator::instances), CTRL_LIMIT).stream()
+        .filter(it -> it.name().equals(name) && it.state() == InstanceState.RUNNING)
+        .findAny()
+        .map(this::probe)
+        .orElseThrow(() ->
+            new RefusedException(
+                CtrlStatus.NOT_FOUND, "no instance of that name is running; see /v1/instances"));
+  }
+
+  /** Each probe has a thread that polls PolarCtrl, even after its instance has fallen asleep. */
+  private synchronized void closeUnlessReadAfter(long number) {
+    if (reads == number) {
+      close();
+    }
+  }
+
   private static Reading read(InstanceRecord record, DatabaseProbe probe) {
     try {
-      return new Reading(record, probe.nodes());
+      return new Reading(record, probe.nodes(), probe.proxies());
     } catch (IOException | StartException e) {
       LOG.warn("cannot read the nodes of instance {}: {}", record.name(), e.getMessage());
-      return new Reading(record, List.of());
+      return new Reading(record, List.of(), List.of());
     }
   }
 

@@ -139,6 +139,7 @@ final class InstanceAdmin implements AutoCloseable {
   /** Refuses settings with which the instance could not start, or would harm another. */
   Settings checkedSettings(InstanceRecord record) {
     Settings own = settings.forInstance(record);
+    FileAccess.requireSeparate(data, record, own);
     cluster.hosts().reportReplicas(own.get(ClientKeys.PROXY_REPORT_REPLICAS));
     for (String location : BackupTargets.configuredLocations(own)) {
       TargetUsers.requireExclusive(data, directory(record.name()).path(), location);
@@ -190,7 +191,7 @@ final class InstanceAdmin implements AutoCloseable {
 
   private List<String> pendingHosts(InstanceRecord wanted) {
     InstanceRecord now = records.refresh(wanted).orElseThrow(() -> missing(wanted.name()));
-    if (now.state() != wanted.state()) {
+    if (now.state() != wanted.state() && !(now.state().isStarted() && wanted.state().isStarted())) {
       throw new StartException(
           "another command has changed %s, which is now %s".formatted(now.name(), now.state()));
     }
@@ -202,7 +203,8 @@ final class InstanceAdmin implements AutoCloseable {
                   String.join("; ", now.problems()),
                   directory(now.name()).path().resolve("log")));
     }
-    return liveHosts(wanted).stream().filter(host -> !now.answeredBy(host)).toList();
+    boolean waking = now.state().holdsClients() && now.wakeMillis() == InstanceRecord.AT_ONCE;
+    return liveHosts(wanted).stream().filter(host -> waking || !now.answeredBy(host)).toList();
   }
 
   private Set<String> liveHosts(InstanceRecord record) {

@@ -107,6 +107,10 @@ public final class InstanceCommand {
                 ? new InstanceRestore(admin, backups.get(), restore).run(name, spec)
                 : new InstanceCreation(admin).empty(name, spec));
       }
+      if (admin.settings().users().containsValue("")) {
+        System.out.println(
+            "warning: root or another configured user has no password, so the instances are not protected from each other; set it in polarj.conf");
+      }
     }
   }
 
@@ -219,13 +223,15 @@ public final class InstanceCommand {
               unset.forEach(key -> kept.remove(InstanceSettings.requireOwn(key)));
             }
             InstanceRecord next =
-                now.next(now.state(), options.applyTo(now.spec().withSettings(kept), admin));
+                now.next(
+                    now.state().isStarted() ? InstanceState.RUNNING : now.state(),
+                    options.applyTo(now.spec().withSettings(kept), admin));
             requireSameFixedSettings(now.spec(), next.spec(), now.origin().isClone());
             admin
                 .checkedSettings(next)
                 .warnings()
                 .forEach(line -> System.err.println("warning: " + line));
-            return next;
+            return admin.records().withBlock(next);
           });
       System.out.println("changed instance " + target.name);
     }

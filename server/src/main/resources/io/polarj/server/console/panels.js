@@ -8,7 +8,7 @@ const MAX_PLANS = 50;
 const CERTIFICATE_WARNING_DAYS = 30;
 const TONES = {
   primary: 'accent', replica: 'good', standby: 'good', down: 'error',
-  running: 'good', failing: 'error',
+  running: 'good', sleeping: 'muted', failing: 'error',
   UP: 'good', LOST: 'error', RUNNING: 'accent', DONE: 'good', SUCCEEDED: 'good', FAILED: 'error',
 };
 const words = constant => constant.toLowerCase().replaceAll(/[_-]/g, ' ');
@@ -167,6 +167,12 @@ export function showPlacement(servers, chunks) {
 }
 
 export function showInstances(instances) {
+  const choice = byId('instance');
+  const names = ['db', ...instances.filter(each => each.nodes.length > 0).map(each => each.name)];
+  if (names.join() !== [...choice.options].map(option => option.value).join()) {
+    choice.replaceChildren(...names.map(name => new Option(name, name, false, name === choice.value)));
+  }
+  choice.parentElement.hidden = names.length === 1;
   byId('instances').parentElement.style.display = instances.length === 0 ? 'none' : '';
   show('instances', table(instances, '', [
     ['Instance', each => [each.name, element('small', each.problems.join('; '))], 'wrap'],
