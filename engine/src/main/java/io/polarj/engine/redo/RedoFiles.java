@@ -41,6 +41,10 @@ public final class RedoFiles implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("redo-(\\d{12})");
   private static final Pattern SPARE = Pattern.compile("spare-\\d{12}");
   private static final int SPARES = 4;
+
+  /** A close waits for at most this much zero-filling. The next writer continues a longer fill. */
+  private static final long CLOSING_FILL_BYTES = 16 << 20;
+
   private static final Set<OpenMode> CREATING =
       Set.of(OpenMode.READ, OpenMode.WRITE, OpenMode.CREATE);
 
@@ -243,7 +247,7 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
-  /** Returns false if there is no space yet. A file gets its name only once it is complete. */
+  /** Returns false without space, or during a close. A file gets its name once it is complete. */
   private boolean prepare(long number) throws IOException {
     String path = RedoFormat.fileName(number);
     if (!fileSystem.exists(path) || fileSystem.stat(path).size() < fileBytes) {
@@ -259,8 +263,7 @@ public final class RedoFiles implements AutoCloseable {
   private boolean createSpare(long number) throws IOException {
     String path = RedoFormat.spareName(number);
     try {
-      createZeroFilled(path, number);
-      return true;
+      return createZeroFilled(path, number);
     } catch (IOException e) {
       if (!outOfSpaceState.recordIfRetryable(WriteKind.NEXT_REDO_FILE, e)) {
         throw e;
@@ -272,17 +275,20 @@ public final class RedoFiles implements AutoCloseable {
     }
   }
 
-  private void createZeroFilled(String path, long number) throws IOException {
+  private boolean createZeroFilled(String path, long number) throws IOException {
     try (PolarFile file = fileSystem.open(path, CREATING)) {
       long from = file.size();
       if (from >= fileBytes) {
-        return;
+        return true;
       }
       file.allocateKeepingSize(0, fileBytes); // The size records how far it is zero-filled.
       try (Arena arena = Arena.ofConfined()) {
         MemorySegment zeros = arena.allocate(FillPace.FULL_SPEED.bytes(), RedoFormat.BLOCK_BYTES);
         FillPace pace = new FillPace((number - 1) * fileBytes, writtenLsn);
         for (long at = from; at < fileBytes; ) {
+          if (preparer.stopping() && fileBytes - at > CLOSING_FILL_BYTES) {
+            return false;
+          }
           FillPace.Step next = pace.next(at, writtenLsn);
           if (next.pauseMillis() > 0) {
             pause(next.pauseMillis());
@@ -293,6 +299,7 @@ public final class RedoFiles implements AutoCloseable {
         }
       }
       file.sync();
+      return true;
     }
   }
 
