@@ -32,15 +32,17 @@ final class InstanceHost implements AutoCloseable {
     this.pool = pool;
     this.hosting = hosting;
     spare =
-        hosting == RoleHosting.PROCESSES
-                && pool.runs(Host.Role.DATABASE)
-                && pool.settings().get(ClientKeys.INSTANCE_SPARE)
-            ? Optional.of(
-                new SpareProcess(
-                    pool.data(),
-                    ProcessLauncher.jvmOptions(
-                        pool.cluster(), pool.settings(), pool.node(NodeSpec.name(0), 0))))
+        hosting == RoleHosting.PROCESSES && pool.runs(Host.Role.DATABASE)
+            ? Optional.of(new SpareProcess(pool.data(), permanentSpareOptions(pool)))
             : Optional.empty();
+  }
+
+  private static Optional<List<String>> permanentSpareOptions(HostPlan pool) {
+    return pool.settings().get(ClientKeys.INSTANCE_SPARE)
+        ? Optional.of(
+            ProcessLauncher.jvmOptions(
+                pool.cluster(), pool.settings(), pool.node(NodeSpec.name(0), 0)))
+        : Optional.empty();
   }
 
   HostPlan pool() {
@@ -57,11 +59,11 @@ final class InstanceHost implements AutoCloseable {
         : hosting.launcher(data, cluster, settings, pool.stopLimit());
   }
 
-  /** Prepares for the start of a sleeping instance's node, if it has one on this host. */
-  void expectWaking(InstanceRecord record) {
+  /** Prepares for the start of a new or sleeping instance's node, if it has one on this host. */
+  void prepareSpare(InstanceRecord record) {
     List<String> nodes = pool.cluster().hosts().nodesOf(record.spec(), name());
-    if (nodes.isEmpty()) {
-      forget(record);
+    if (nodes.isEmpty() || spare.filter(it -> it.preparesFor(record.state())).isEmpty()) {
+      forget(record.name());
     } else {
       spare.ifPresent(it ->
           it.expect(
@@ -73,8 +75,8 @@ final class InstanceHost implements AutoCloseable {
     }
   }
 
-  void forget(InstanceRecord record) {
-    spare.ifPresent(it -> it.forget(record.name()));
+  void forget(String instance) {
+    spare.ifPresent(it -> it.forget(instance));
   }
 
   synchronized EventLoop routerLoop() {

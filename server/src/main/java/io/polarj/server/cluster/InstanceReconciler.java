@@ -154,6 +154,7 @@ final class InstanceReconciler {
         endStart();
       }
     }
+    shared.prepareSpare(record);
   }
 
   private boolean holdsNamesake(InstanceRecord record) {
@@ -213,6 +214,7 @@ final class InstanceReconciler {
       starter.interrupt();
     }
     then(this::stop);
+    then(() -> shared.forget(directory.name()));
     if (purged) {
       then(directory::delete);
     }

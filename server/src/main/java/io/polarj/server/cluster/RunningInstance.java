@@ -100,9 +100,6 @@ final class RunningInstance implements AutoCloseable {
     } else {
       router.stopListening(spec.proxyPort());
     }
-    if (record.state() == InstanceState.SLEEPING) {
-      host.expectWaking(record);
-    }
     if (record.state().holdsClients()) {
       announce();
       return;
@@ -113,7 +110,6 @@ final class RunningInstance implements AutoCloseable {
     gate.open(true);
     router.retryNow();
     roles.converge(record, this::announce);
-    host.forget(record);
   }
 
   private void announce() {
@@ -125,7 +121,6 @@ final class RunningInstance implements AutoCloseable {
 
   @Override
   public void close() {
-    host.forget(started);
     RunningRoles.closeInOrder(
         () -> directory.announce(Optional.empty()), router::stopListening, roles, router);
   }

@@ -1,5 +1,8 @@
 package io.polarj.server.cluster;
 
+import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.server.config.ClientKeys;
+import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.node.SpareWarmUp;
 import java.io.DataInputStream;
@@ -19,8 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A warm JVM that becomes the next node of an instance. A JVM's memory limits are fixed, so it fits
- * only nodes with the same options: those of a sleeping instance, or else the pool's. Thread-safe.
+ * A JVM that becomes the next node of an instance. A JVM's memory limits are fixed, so it fits only
+ * nodes with the same options. A permanent spare warms up, and has the options of a sleeping
+ * instance, or else the pool's. Otherwise one starts only while an instance is created.
+ * Thread-safe.
  */
 @NullMarked
 public final class SpareProcess implements AutoCloseable {
@@ -30,47 +35,56 @@ public final class SpareProcess implements AutoCloseable {
   private static final Executor LATER = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
 
   private final Path pool;
-  private final List<String> poolOptions;
 
-  /** The JVM options of the sleeping instances' nodes, in the order of their falling asleep. */
-  private final SequencedMap<String, List<String>> sleepers = new LinkedHashMap<>();
+  /** Empty unless the spare is permanent. */
+  private final Optional<List<String>> poolOptions;
+
+  /** The JVM options of the nodes that are expected to start, by instance, oldest first. */
+  private final SequencedMap<String, List<String>> expected = new LinkedHashMap<>();
 
   private List<String> options = List.of();
   private @Nullable Process process;
   private boolean closed;
 
-  SpareProcess(Path pool, List<String> poolOptions) {
+  SpareProcess(Path pool, Optional<List<String>> poolOptions) {
     this.pool = pool;
     this.poolOptions = poolOptions;
-    LATER.execute(this::refresh);
+    poolOptions.ifPresent(_ -> LATER.execute(this::refresh));
+  }
+
+  /** Whether to {@link #expect} the node of an instance in that state. */
+  boolean preparesFor(InstanceState state) {
+    return poolOptions.isPresent()
+        ? state == InstanceState.SLEEPING
+        : state == InstanceState.ALLOCATING || state == InstanceState.CREATING;
   }
 
   synchronized void expect(String instance, List<String> jvmOptions) {
-    sleepers.put(instance, jvmOptions);
+    expected.put(instance, jvmOptions);
     refresh();
   }
 
   synchronized void forget(String instance) {
-    if (sleepers.remove(instance) != null) {
+    if (expected.remove(instance) != null) {
       LATER.execute(this::refresh);
     }
   }
 
   private synchronized void refresh() {
     List<List<String>> wanted =
-        sleepers.isEmpty() ? List.of(poolOptions) : List.copyOf(sleepers.values());
+        expected.isEmpty() ? poolOptions.stream().toList() : List.copyOf(expected.values());
     if (process != null && (closed || !process.isAlive() || !wanted.contains(options))) {
       process.destroyForcibly();
       process = null;
     }
-    if (process == null && !closed) {
+    if (process == null && !closed && !wanted.isEmpty()) {
       options = wanted.getLast();
       try {
         process =
             RoleProcess.spawn(
                 JavaCommand.of(options, List.of("role", "spare", "--data", pool.toString())));
       } catch (IOException e) {
-        LOG.warn("cannot start a spare process, so instances will wake slowly: {}", e.toString());
+        LOG.warn("cannot start a spare process, so instances will start slowly: {}", e.toString());
       }
     }
   }
@@ -82,6 +96,9 @@ public final class SpareProcess implements AutoCloseable {
       return Optional.empty();
     }
     process = null;
+    if (poolOptions.isEmpty()) {
+      expected.values().remove(jvmOptions);
+    }
     LATER.execute(this::refresh);
     try {
       DataOutputStream input = new DataOutputStream(spare.getOutputStream());
@@ -98,7 +115,9 @@ public final class SpareProcess implements AutoCloseable {
   /** In the spare process: warms up, and returns the arguments of its role. */
   public static String[] awaitAssignment(Path pool) {
     try {
-      SpareWarmUp.run(pool);
+      if (Settings.read(pool).get(ClientKeys.INSTANCE_SPARE)) {
+        SpareWarmUp.run(pool);
+      }
     } catch (IOException | RuntimeException e) {
       LOG.warn("the warm-up failed, so this node will start slowly", e);
     }
