@@ -15,6 +15,9 @@ public final class Detached {
   private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final String READY = "ready;";
 
+  /** The part of the ready line that does not apply to a background process. */
+  public static final String FOREGROUND_HINT = "Ctrl-C or ";
+
   private Detached() {}
 
   /** Relays the background process's output. Returns the exit code, which is 0 once it serves. */
@@ -52,7 +55,8 @@ public final class Detached {
       boolean ended = process.waitFor(100, TimeUnit.MILLISECONDS);
       String text = textFrom(output, before);
       int line = text.lastIndexOf('\n') + 1;
-      System.out.print(text.substring(printed, Math.max(printed, line)));
+      System.out.print(
+          text.substring(printed, Math.max(printed, line)).replace(FOREGROUND_HINT, ""));
       if (line > printed) {
         deadline = System.nanoTime() + LIMIT_NANOS; // A base copy can take much longer.
         printed = line;

@@ -123,7 +123,12 @@ public final class UpCommand implements Callable<Integer> {
     System.out.println(
         WebConsole.describe(ClusterIdentity.read(data.path()), Settings.read(data.path())));
     standby.ifPresent(setup -> System.out.println(setup.awaitStreaming(data.path())));
-    System.out.println("ready; stop with Ctrl-C or `polarj down --data " + data.path() + "`");
+    System.out.println(
+        "ready; stop with "
+            + Detached.FOREGROUND_HINT
+            + "`polarj down --data "
+            + data.path()
+            + "`");
     System.out.flush();
     stopped.await();
     return 0;

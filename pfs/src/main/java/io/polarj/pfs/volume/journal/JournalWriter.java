@@ -21,6 +21,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Appends metadata transactions with group commit. A waiting thread that finds no write in flight
@@ -323,7 +324,8 @@ public final class JournalWriter {
       failures++;
       lastFailure = error;
       if (!failing) {
-        LOG.warn("{}", failed(error).reason());
+        // Every switchover deposes a mount.
+        LOG.atLevel(deposed() ? Level.INFO : Level.WARN).log("{}", failed(error).reason());
       }
       failing = true;
     }
