@@ -446,7 +446,7 @@ class ArchitectureTest {
             "LockStatements|MiscellaneousFunctions|TemporalFunctions|MeasuredStatements|ClientInfo",
             "CurrentStatement|SessionDdl|SessionServices|NodeStatistics|ReportedStatus",
             // Identifiers that need only differ from those of an earlier run.
-            "ControlPlane|DatabaseNode|ProxyRole|LogMemberRole|PolarSwitchRole",
+            "ControlPlane|DatabaseNode|ProxyRole|LogMemberRole|PolarSwitchRole|StagedFile",
             // Dates that other systems define: certificates, and HTTP's Retry-After.
             "ClusterTrust|Certificates|CertsCommand|GeneratedCertificate|NodeReport|S3Failure",
             // Schedules and hourly limits, which follow the clock and remove no data.
@@ -482,7 +482,7 @@ class ArchitectureTest {
         String.join(
             "|",
             // Below secure_file_priv.
-            "ServerFiles|IntoFilePlan",
+            "ServerFiles|StagedFile",
             // In places that only the settings choose.
             "AuditFiles|SlowQueryLog",
             // With a password that the statement gives, and without files if the server is

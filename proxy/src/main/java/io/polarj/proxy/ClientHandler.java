@@ -3,7 +3,6 @@ package io.polarj.proxy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
@@ -12,6 +11,7 @@ import io.netty.handler.ssl.SslContext;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
 import io.polarj.proxy.routing.CommitPositions;
@@ -34,7 +34,10 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -50,6 +53,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
 
   private static final SecureRandom SESSION_KEYS = new SecureRandom();
+
+  /** Has threads only while rows are spilled, and then at most one for each such client. */
+  private static final Executor SPILL_THREADS =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("proxy-spill").daemon().factory());
 
   /** Drivers send a few commands ahead, and pausing a socket costs a system call. */
   private static final int MAX_BACKLOG = 4;
@@ -70,7 +77,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
       SslContext tls,
       Backends backends,
       LongSupplier connectionIds,
-      MemoryPool memory) {}
+      MemoryPool memory,
+      SpillSpace spillSpace) {}
 
   /** What the clients of one event loop share. */
   record SharedLoop(CommitPositions positions, SpareLinks spares) {}
@@ -85,6 +93,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   private final AtomicBoolean tickPending = new AtomicBoolean();
   private final ProxySession session;
   private final ConnectionMemory memory;
+  private final OutputSpool spool;
   private PacketFramer framer;
   private CompressionCodec compression;
 
@@ -101,6 +110,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     this.client = client;
     this.shared = shared;
     this.thread = thread;
+    spool =
+        new OutputSpool(client, shared.spillSpace(), SPILL_THREADS, this::post, this::resumeLinks);
     memory = new ConnectionMemory(shared.memory());
     framer = new PacketFramer(PacketFramer.LOGIN_LIMIT_BYTES, memory);
     InetAddress address = ((InetSocketAddress) client.remoteAddress()).getAddress();
@@ -164,9 +175,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   /** Closes the client's connection. Thread-safe. */
   void disconnect() {
-    post(() -> {
-      var _ = client.close();
-    });
+    post(this::closeNow);
   }
 
   private void post(Runnable task) {
@@ -211,10 +220,10 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    if (!client.isWritable()) {
-      return;
-    }
+    spool.advance();
+  }
 
+  private void resumeLinks() {
     for (Link link : links) {
       if (link instanceof LocalLink local) {
         local.deliverLater();
@@ -228,6 +237,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   public void channelInactive(ChannelHandlerContext context) {
     try (memory) {
       session.clientClosed();
+      spool.advance();
     }
   }
 
@@ -268,7 +278,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   private void receivedFromSocket(SocketLink link, LinkFrame frame) {
     received(link, frame);
-    if (frame instanceof LinkFrame.Data && client.isActive() && !client.isWritable()) {
+    if (frame instanceof LinkFrame.Data && client.isActive() && !spool.ready()) {
       link.reading(false);
     }
   }
@@ -290,7 +300,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   /** Data for a client that has gone is refused, so that its statement waits and finds out. */
   @Override
   public boolean acceptsData() {
-    return client.isWritable();
+    return spool.ready();
   }
 
   @Override
@@ -312,12 +322,21 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void sendToClient(ByteBuf bytes) {
-    var _ = client.writeAndFlush(bytes, client.voidPromise());
+    spool.inOrder(() -> {
+      var _ = client.writeAndFlush(bytes, client.voidPromise());
+    });
+  }
+
+  @Override
+  public Optional<Held> spill(ByteBuf bytes) {
+    return spool.spill(bytes);
   }
 
   @Override
   public void afterSending(Runnable action) {
-    var _ = client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> action.run());
+    spool.inOrder(() -> {
+      var _ = client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> action.run());
+    });
   }
 
   @Override
@@ -345,9 +364,14 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   /** A drained client still receives its last reply. The end of the drain bounds that wait. */
   @Override
   public void closeClient() {
-    var _ =
-        draining
-            ? client.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE)
-            : client.close();
+    if (draining) {
+      afterSending(this::closeNow);
+    } else {
+      closeNow();
+    }
+  }
+
+  private void closeNow() {
+    var _ = client.close();
   }
 }

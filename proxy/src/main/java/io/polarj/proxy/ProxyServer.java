@@ -12,6 +12,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
 import io.polarj.platform.net.Listeners;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.proxy.routing.Backend;
 import io.polarj.proxy.routing.Backends;
@@ -67,7 +68,8 @@ public final class ProxyServer implements AutoCloseable {
 
   /**
    * {@code tls} is null to offer none. Commands wait for a primary up to {@code primaryWait}.
-   * Expensive queries go to the nodes in {@code reportReplicas}.
+   * Expensive queries go to the nodes in {@code reportReplicas}. A row that exceeds the spare
+   * {@code memory} waits in the {@code spillSpace} until it is complete.
    */
   public ProxyServer(
       LinkSockets sockets,
@@ -75,7 +77,9 @@ public final class ProxyServer implements AutoCloseable {
       SslContext tls,
       Duration primaryWait,
       Set<String> reportReplicas,
-      Locality locality) {
+      Locality locality,
+      MemoryPool memory,
+      SpillSpace spillSpace) {
     shared =
         new ClientHandler.Shared(
             sockets,
@@ -83,7 +87,8 @@ public final class ProxyServer implements AutoCloseable {
             tls,
             new Backends(primaryWait, reportReplicas, locality),
             this::nextConnectionId,
-            MemoryPool.ofProcess());
+            memory,
+            spillSpace);
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
     group =
         new MultiThreadIoEventLoopGroup(

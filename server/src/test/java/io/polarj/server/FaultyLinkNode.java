@@ -1,7 +1,9 @@
 package io.polarj.server;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoopGroup;
@@ -23,6 +25,7 @@ import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Listeners;
+import io.polarj.platform.spill.SpillSpace;
 import io.polarj.polarctrl.topology.Appointment;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.MemberState;
@@ -35,6 +38,7 @@ import io.polarj.proxy.routing.Locality;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.ServerContext;
@@ -76,14 +80,8 @@ final class FaultyLinkNode implements AutoCloseable {
   private final Address address = new Address("127.0.0.1", port + 1);
   private final EventLoopGroup acceptor =
       new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-  private final ProxyServer proxy =
-      new ProxyServer(
-          new LinkSockets(Optional.empty()),
-          new LocalNodes(),
-          null,
-          Duration.ofMinutes(2),
-          Set.of(),
-          Locality.ONE_HOST);
+  private final SpillSpace proxySpill = SpillSpace.inSystemDirectory();
+  private final ProxyServer proxy;
   private final AtomicInteger framesBeforeFault = new AtomicInteger(-1);
   private final AtomicLong engineNanos = new AtomicLong();
   private volatile Fault fault = Fault.BROKEN_LINK;
@@ -92,7 +90,21 @@ final class FaultyLinkNode implements AutoCloseable {
   private volatile MySqlServer server;
 
   FaultyLinkNode(Path directory, FormatLevel level) throws IOException {
+    this(directory, level, MemoryPool.ofProcess());
+  }
+
+  FaultyLinkNode(Path directory, FormatLevel level, MemoryPool proxyMemory) throws IOException {
     this.directory = directory;
+    proxy =
+        new ProxyServer(
+            new LinkSockets(Optional.empty()),
+            new LocalNodes(),
+            null,
+            Duration.ofMinutes(2),
+            Set.of(),
+            Locality.ONE_HOST,
+            proxyMemory,
+            proxySpill);
     engine =
         StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small(), level);
     engine.ddl().createSchema("shop");
@@ -106,7 +118,7 @@ final class FaultyLinkNode implements AutoCloseable {
     appoint();
   }
 
-  private static MySqlServer serve(PrimaryEngine engine) {
+  private MySqlServer serve(PrimaryEngine engine) {
     SessionServices services =
         new SessionServices(
             engine,
@@ -115,6 +127,7 @@ final class FaultyLinkNode implements AutoCloseable {
             SystemClock.INSTANCE,
             0,
             Optional.of(new MysqlBinlogFormat()));
+    services.globals().define("secure_file_priv", directory.toString());
     return new MySqlServer(
         new ServerContext(
             services,
@@ -134,6 +147,10 @@ final class FaultyLinkNode implements AutoCloseable {
   SqlSession open(String driver) throws SQLException {
     return SqlSession.open(
         ProxiedCluster.url(driver, port, "&allowMultiQueries=true&useCursorFetch=true"));
+  }
+
+  SpillSpace proxySpill() {
+    return proxySpill;
   }
 
   PrimaryEngine engine() {
@@ -250,7 +267,11 @@ final class FaultyLinkNode implements AutoCloseable {
         }
         Runnable close =
             () -> {
-              var _ = context.close();
+              // The frames that have passed arrive, also if they exceed the socket's buffer.
+              var _ =
+                  context
+                      .writeAndFlush(Unpooled.EMPTY_BUFFER)
+                      .addListener(ChannelFutureListener.CLOSE);
             };
         if (fault == Fault.SILENT_LINK) {
           var _ = context.executor().schedule(close, 30, TimeUnit.MILLISECONDS);

@@ -6,7 +6,12 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.Receipts;
 import io.polarj.platform.FormatLevel;
 import io.polarj.server.FaultyLinkNode.Fault;
+import io.polarj.sql.memory.MemoryPool;
 import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -17,6 +22,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +49,11 @@ final class LostReplyTest {
   }
 
   private FaultyLinkNode start(FormatLevel level) throws Exception {
-    FaultyLinkNode node = new FaultyLinkNode(data, level);
+    return start(level, MemoryPool.ofProcess());
+  }
+
+  private FaultyLinkNode start(FormatLevel level, MemoryPool proxyMemory) throws Exception {
+    FaultyLinkNode node = new FaultyLinkNode(data, level, proxyMemory);
     try (SqlSession session = node.open("mariadb")) {
       session.run(
           "CREATE TABLE t (id INT PRIMARY KEY AUTO_INCREMENT, v TINYINT)",
@@ -108,6 +119,120 @@ final class LostReplyTest {
             LostReplyTest::severalStatementsInTransaction,
             LostReplyTest::writingCursor,
             LostReplyTest::longData));
+  }
+
+  @Test
+  void anExportLeavesExactlyItsFile() throws Exception {
+    eachExportHasAKnownOutcome("mariadb", Fault.BROKEN_LINK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mariadb, CRASH", "mysql, SILENT_LINK"})
+  @Tag("nightly")
+  void eachExportHasAKnownOutcome(String driver, Fault fault) throws Exception {
+    loseEachFrame(
+        driver,
+        fault,
+        List.of(
+            session -> export(session, "SELECT @n := @n + 1 INTO DUMPFILE 'out/f'", 0),
+            session -> export(session, "SELECT logged() INTO OUTFILE 'out/f'", 1),
+            this::exportInTransaction,
+            this::exportToExistingFile));
+  }
+
+  private int export(SqlSession session, String sql, int rows) throws SQLException {
+    File out = emptyExportDirectory();
+    try (Statement statement = session.connection().createStatement()) {
+      statement.execute(sql);
+      assertThat(statement.getUpdateCount()).isOne();
+    }
+    assertThat(out.list()).containsExactly("f");
+    assertThat(new File(out, "f")).hasContent("1");
+    return rows;
+  }
+
+  private int exportInTransaction(SqlSession session) throws SQLException {
+    session.run("BEGIN");
+    try {
+      export(session, "SELECT COUNT(*) >= 0 FROM t INTO OUTFILE 'out/f'", 0);
+    } catch (SQLException e) {
+      requireLostTransaction(e);
+      assertThat(data.resolve("out")).isEmptyDirectory();
+    }
+    session.run("ROLLBACK");
+    return 0;
+  }
+
+  private int exportToExistingFile(SqlSession session) {
+    session.fails(1086, "SELECT 2 INTO OUTFILE 'out/f'");
+    assertThat(data.resolve("out/f")).hasContent("1");
+    return 0;
+  }
+
+  private File emptyExportDirectory() {
+    try {
+      Files.deleteIfExists(data.resolve("out/f"));
+      return Files.createDirectories(data.resolve("out")).toFile();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void aResultBeyondTheProxysMemoryKeepsItsConnection() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST, new MemoryPool(1 << 20))) {
+      loseEachFrame(
+          node,
+          "mariadb",
+          Fault.BROKEN_LINK,
+          List.of(LostReplyTest::largeRows, LostReplyTest::wideResult));
+      assertThat(node.proxySpill().writtenBytes()).isPositive();
+      ProxiedCluster.await().until(() -> node.proxySpill().openFiles() == 0);
+    }
+  }
+
+  /** The definitions of the columns take more than one frame. */
+  private static int wideResult(SqlSession session) {
+    String columns =
+        IntStream.range(0, 600)
+            .mapToObj(i -> i + " AS " + "c".repeat(240) + i)
+            .collect(Collectors.joining(","));
+    assertThat(session.run("SELECT " + columns)).isEqualTo("599");
+    return 0;
+  }
+
+  /** At some of these lengths, the packet that ends the rows fills the node's buffer. */
+  @Test
+  void aResultArrivesWhereverItsLastFrameEnds() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST);
+        SqlSession session = node.open("mariadb")) {
+      for (int length = (128 << 10) - 100; length < 128 << 10; length += 4) {
+        assertThat(session.run("SELECT REPEAT('x', %d) c".formatted(length))).hasSize(length);
+      }
+    }
+  }
+
+  @Test
+  void aQueryWithTooMuchStateForAReceiptIsKnownToHaveCommitted() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
+      int lostReplies = 0;
+      boolean failed = true;
+      for (int frame = 0; failed; frame++) {
+        try (SqlSession session = node.open("mariadb");
+            Statement statement = session.connection().createStatement()) {
+          assertThat(session.run(COUNT)).isEqualTo(Integer.toString(frame));
+          node.failAfter(frame, Fault.BROKEN_LINK);
+          try {
+            statement.execute("SELECT logged(), REPEAT('x', 20000) INTO @a, @b");
+          } catch (SQLException e) {
+            assertThat(e.getMessage()).contains("has committed");
+            lostReplies++;
+          }
+          failed = node.disarm();
+        }
+      }
+      assertThat(lostReplies).isPositive();
+    }
   }
 
   /** Characters of several bytes and quoted semicolons precede the later statements. */
@@ -228,8 +353,15 @@ final class LostReplyTest {
 
   private void loseEachFrame(String driver, Fault fault, List<Operation> operations)
       throws Exception {
-    try (FaultyLinkNode node = start(FormatLevel.NEWEST);
-        SqlSession session = node.open(driver)) {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
+      loseEachFrame(node, driver, fault, operations);
+    }
+  }
+
+  private static void loseEachFrame(
+      FaultyLinkNode node, String driver, Fault fault, List<Operation> operations)
+      throws SQLException {
+    try (SqlSession session = node.open(driver)) {
       int rows = 0;
       for (Operation operation : operations) {
         boolean failed = true;
@@ -365,6 +497,7 @@ final class LostReplyTest {
     try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
       requireDisconnection(node, "SET autocommit = 0", "LOCK TABLES t WRITE", INSERT);
       requireDisconnection(node, "XA START 'x'");
+      requireDisconnection(node, "DO GET_LOCK('x', 10)");
       requireDisconnection(node, "BEGIN", "CREATE TEMPORARY TABLE t (v INT)", INSERT);
     }
   }
@@ -374,7 +507,7 @@ final class LostReplyTest {
     try (SqlSession session = node.open("mariadb")) {
       session.run(statements);
       node.failAfter(0, Fault.BROKEN_LINK);
-      session.fails(1160, COUNT);
+      session.fails(node.engine().receipts().isPresent() ? 1053 : 1160, COUNT);
     }
   }
 

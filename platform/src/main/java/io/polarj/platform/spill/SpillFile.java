@@ -11,7 +11,7 @@ import java.util.Arrays;
  * see everything written so far, so writing and reading can alternate.
  *
  * <p>A file and its readers are used by one thread at a time. After a {@link SpillException}, the
- * file can only be closed.
+ * file takes no more writes, but the earlier ones stay readable.
  */
 public final class SpillFile implements AutoCloseable {
   /** The maximum size of the write buffer and of each reader's buffer. */

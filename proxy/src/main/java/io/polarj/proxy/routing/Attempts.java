@@ -2,6 +2,9 @@ package io.polarj.proxy.routing;
 
 import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
+import io.polarj.sql.session.FileExport;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +14,20 @@ final class Attempts {
   /** A command that crashes its primary must not do so indefinitely. */
   static final int MAX_LOST_PRIMARIES = 5;
 
+  /** Bounds the memory for a procedure that exports in a loop. */
+  static final int MAX_EXPORTS = 64;
+
   private final long number;
 
   /** Precedes the latest attempt; NONE if that had no ticket. */
   private Position sentAfter = Position.NONE;
 
   private Position lostAfter = Position.NONE;
+  private List<FileExport> exports = List.of();
+
+  /** Whether the latest attempt can commit without another word from the proxy. */
+  private boolean mayCommit;
+
   private boolean sideEffect;
   private @Nullable Backend lostPrimary;
   private int lostPrimaries;
@@ -27,25 +38,52 @@ final class Attempts {
   }
 
   /** Returns the ticket for an attempt on the primary. */
-  Ticket begin(Legs.Leg home, boolean transactionLost, boolean rowsSent) {
-    runsOn(home);
+  Ticket begin(Legs.Leg home, boolean transactionLost, boolean rowsSent, boolean announcesCommit) {
+    runsOn(home, announcesCommit);
     // A node that has since become a standby keeps no receipts, but understands the ticket.
     return home.acceptsTickets || transactionLost || rowsSent || inDoubt()
-        ? new Ticket(number, lostAfter, transactionLost, rowsSent)
+        ? new Ticket(number, lostAfter, transactionLost, rowsSent, announcesCommit, exports)
         : Ticket.NONE;
   }
 
   /** Records an attempt that cannot have committed yet. */
-  void runsOn(Legs.Leg home) {
+  void runsOn(Legs.Leg home, boolean announcesCommit) {
+    mayCommit = !announcesCommit || !home.acceptsTickets;
     sentAfter = home.acceptsTickets ? home.backend.receiptPosition() : Position.NONE;
+  }
+
+  void commitAnnounced(Legs.Leg home) {
+    runsOn(home, false);
+  }
+
+  void exportAnnounced(FileExport file) {
+    List<FileExport> others = exports.stream().filter(known -> known.id() != file.id()).toList();
+    if (others.size() < MAX_EXPORTS) {
+      exports = Stream.concat(others.stream(), Stream.of(file)).toList();
+    } else {
+      sideEffect = true;
+    }
+  }
+
+  /** Whether the command is certain to have no effect if the proxy gives it up now. */
+  boolean withoutEffect(boolean runsOnPrimary) {
+    return !(runsOnPrimary && mayCommit)
+        && !inDoubt()
+        && !sideEffect
+        && exports.stream().noneMatch(FileExport::complete);
   }
 
   void sideEffectAnnounced() {
     sideEffect = true;
   }
 
+  /** Whether the primary must look for a receipt or a file of an earlier attempt. */
+  boolean needsPrimary() {
+    return inDoubt() || !exports.isEmpty();
+  }
+
   /** Whether a lost attempt may have committed. */
-  boolean inDoubt() {
+  private boolean inDoubt() {
     return !lostAfter.equals(Position.NONE);
   }
 
@@ -53,7 +91,7 @@ final class Attempts {
    * Records the loss of the latest attempt. One primary is retried for up to {@code limitNanos}.
    */
   boolean retryAfterLoss(Backend primary, long nowNanos, long limitNanos) {
-    if (!inDoubt() && !sentAfter.equals(Position.NO_COMMITS)) {
+    if (mayCommit && !inDoubt() && !sentAfter.equals(Position.NO_COMMITS)) {
       lostAfter = sentAfter;
     }
     if (primary != lostPrimary) {

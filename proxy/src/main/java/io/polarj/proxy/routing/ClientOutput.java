@@ -56,6 +56,10 @@ final class ClientOutput {
     if (replyEnd != null) {
       forward(replyEnd, request);
       replyEnd = null;
+    } else if (request != null && !rows.isEmpty()) {
+      request.answered = true; // The last packet has filled the node's buffer.
+      request.rowSequence = Data.NO_ROW;
+      rows.flush();
     }
   }
 
@@ -90,11 +94,13 @@ final class ClientOutput {
     }
   }
 
-  /** Sends the error if the client is waiting for the start of a reply. */
+  /** Sends the error if the client is waiting for the start of a reply, or for its next row. */
   void replyWithError(@Nullable Request request, SqlError error, String message) {
     if (request == null ? !greeted : !request.answered) {
       int inLogin = greeter.greetedEarly() ? Greeter.REPLY_SEQUENCE : 0;
       writeError(error, message, request == null ? inLogin : request.packet.sequence() + 1);
+    } else if (request != null && request.betweenRows()) {
+      writeError(error, message, request.rowSequence + 1);
     }
   }
 

@@ -15,10 +15,14 @@ enum Intent {
   BEGIN_READ_ONLY,
   /** Changes only the session, so it may run again if the primary is lost. */
   REPEATABLE,
+  /** Likely to commit. Any other command announces its commit, which costs a round trip. */
+  WRITE,
   QUIT,
   OTHER;
 
   private static final Set<String> READ_WORDS = Set.of("SELECT", "WITH", "TABLE", "VALUES", "(");
+  private static final Set<String> WRITE_WORDS =
+      Set.of("INSERT", "UPDATE", "DELETE", "REPLACE", "COMMIT", "CALL", "SET");
   private static final Set<String> PRIMARY_HINTS = Set.of("FORCE_PRIMARY", "FORCE_MASTER");
 
   /** Whether a replica should try the command in a session that has no open transaction. */
@@ -27,7 +31,7 @@ enum Intent {
       case READ -> status.autocommit() || status.readOnly();
       case BEGIN -> status.readOnly();
       case BEGIN_READ_ONLY -> true;
-      case REPEATABLE, QUIT, OTHER -> false;
+      case REPEATABLE, WRITE, QUIT, OTHER -> false;
     };
   }
 
@@ -39,6 +43,9 @@ enum Intent {
   static Intent of(CharSequence sql) {
     Words words = new Words(sql);
     String first = words.next();
+    if (WRITE_WORDS.contains(first)) {
+      return WRITE;
+    }
     Intent intent;
     if (READ_WORDS.contains(first)) {
       intent = READ;

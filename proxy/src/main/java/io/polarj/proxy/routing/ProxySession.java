@@ -43,6 +43,9 @@ public final class ProxySession {
 
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
 
+  /** A client has this long to take the rows that precede its session's final error. */
+  static final long LINGER_NANOS = 60_000_000_000L;
+
   /** What the proxy knows of a client before its login. {@code sessionKey} is unique, and not 0. */
   public record Client(
       InetAddress address,
@@ -66,6 +69,9 @@ public final class ProxySession {
   private long commands;
   private int failedBulkyOpens;
   private boolean closed;
+
+  /** Whether the session has closed, but its client has yet to take the final error. */
+  private boolean lingers;
 
   /** Null unless the proxy is stopping. */
   private Drain drain;
@@ -139,16 +145,34 @@ public final class ProxySession {
         request.attempts.sideEffectAnnounced();
         link.send(Signal.SIDE_EFFECT);
       }
+      case Signal.COMMIT -> {
+        request.attempts.commitAnnounced(leg);
+        link.send(frame);
+      }
+      case LinkFrame.Export export -> {
+        request.attempts.exportAnnounced(export.file());
+        link.send(frame);
+      }
+      case Signal.REPLY_LOST ->
+          fail(
+              SqlError.NET_ERROR_ON_WRITE,
+              "The statement has committed, but a failover has lost its reply and its session."
+                  + " Reconnect, and do not repeat it.");
       case Signal.OUTCOME_UNKNOWN -> failUnknown("the primary");
       case LinkFrame.Suspended(long token) -> transaction.suspended(token);
       case Report report -> reported(leg, report);
       case LinkFrame.Progress progress -> progressed(leg, progress);
-      case Signal.ECHO -> link.send(Signal.ECHO);
       case Signal.WANT_PACKET -> packetWanted = true;
       case Signal.START_TLS -> io.startTls();
       case LinkFrame.StartCompression start -> io.startCompression(start.compression());
       case Signal.INTERRUPTED -> cancelOffloaded();
-      case Signal.CLOSE -> close(true);
+      case Signal.CLOSE -> {
+        if (request != null && !leg.ready) {
+          giveUp("the primary"); // Its successor has refused the session.
+        } else {
+          close(true);
+        }
+      }
       default -> throw new IllegalStateException("a node sent " + frame.getClass().getSimpleName());
     }
     advance();
@@ -202,6 +226,9 @@ public final class ProxySession {
   /** Call after each change of the backends, and several times per second. */
   public void tick() {
     long now = clock.nanoTime();
+    if (lingers && now - sinceNanos > LINGER_NANOS) {
+      io.closeClient();
+    }
     for (Leg leg : legs.all()) {
       if (!closed) {
         inspect(leg, now);
@@ -346,7 +373,11 @@ public final class ProxySession {
         leg.state.catchUp(),
         Objects.requireNonNullElse(latestCommit, Position.NONE),
         leg.home() && !request.restricted
-            ? request.attempts.begin(leg, transaction.detached(), request.betweenRows())
+            ? request.attempts.begin(
+                leg,
+                transaction.detached(),
+                request.betweenRows(),
+                request.intent(store) != Intent.WRITE)
             : Ticket.NONE);
   }
 
@@ -389,7 +420,7 @@ public final class ProxySession {
     if (request.primaryOnly
         || request.betweenRows()
         || transaction.detached()
-        || request.attempts.inDoubt()) {
+        || request.attempts.needsPrimary()) {
       return home();
     }
     if (transaction.holder() != null) {
@@ -470,7 +501,7 @@ public final class ProxySession {
       adoptStatus(leg, progress.report());
       leg.loaded(true);
       if (leg.home()) {
-        request.attempts.runsOn(leg);
+        request.attempts.runsOn(leg, true);
       }
     }
   }
@@ -551,7 +582,7 @@ public final class ProxySession {
     if ((leg == transaction.holder() && !mayLoseTransaction(leg))
         || (leg.home() && primaryWithholds && !(ticketsKnown && leg.restartable))
         || (leg == running && !mayRunAgain(leg))) {
-      failUnknown("node " + leg.backend.member().name());
+      giveUp("node " + leg.backend.member().name());
     } else if (refusedBulk(leg) && ++failedBulkyOpens >= MAX_BULKY_OPENS) {
       refuse(
           SqlError.PROXY_MEMORY_LIMIT,
@@ -610,6 +641,23 @@ public final class ProxySession {
     transaction.closed(leg);
   }
 
+  /** Ends a session that cannot continue after the loss of that node. */
+  private void giveUp(String node) {
+    if (ticketsKnown && request != null && withoutEffect()) {
+      fail(
+          SqlError.SERVER_SHUTDOWN,
+          "The session was lost with the connection to "
+              + node
+              + ". The statement has had no effect; reconnect and retry.");
+    } else {
+      failUnknown(node);
+    }
+  }
+
+  private boolean withoutEffect() {
+    return request.attempts.withoutEffect(running != null && running.home() && !request.restricted);
+  }
+
   private void failUnknown(String node) {
     fail(
         SqlError.NET_ERROR_ON_WRITE,
@@ -620,7 +668,7 @@ public final class ProxySession {
 
   /** Fails with an error that says that nothing was executed, if that is certain. */
   private void refuse(SqlError error, String message) {
-    if (request != null && request.attempts.inDoubt()) {
+    if (request != null && !withoutEffect()) {
       failUnknown("the primary");
     } else {
       fail(error, message);
@@ -629,7 +677,10 @@ public final class ProxySession {
 
   /** Sends the error if the client is waiting for a reply, and ends the session. */
   private void fail(SqlError error, String message) {
+    output.abandonReply();
     output.replyWithError(request, error, message);
+    lingers = request != null && request.betweenRows();
+    sinceNanos = clock.nanoTime();
     close(false);
   }
 
@@ -647,6 +698,10 @@ public final class ProxySession {
     }
     queue.forEach(packet -> packet.payload().release());
     queue.clear();
-    io.closeClient();
+    if (lingers) {
+      io.afterSending(io::closeClient);
+    } else {
+      io.closeClient();
+    }
   }
 }

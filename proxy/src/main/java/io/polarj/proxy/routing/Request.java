@@ -128,7 +128,8 @@ final class Request {
       case QUERY -> {
         Intent intent = Intent.of(text(store, ISO_8859_1));
         boolean complete = packet.payload().readableBytes() <= MAX_INSPECTED_BYTES;
-        yield packet.discard() == Discard.NONE && (complete || intent == Intent.READ)
+        yield packet.discard() == Discard.NONE
+                && (complete || intent == Intent.READ || intent == Intent.WRITE)
             ? intent
             : Intent.OTHER;
       }

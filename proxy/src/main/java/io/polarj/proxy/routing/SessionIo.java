@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.session.ClientTls;
+import java.util.Optional;
 
 /**
  * The effects of a {@link ProxySession}. No method calls back into the session before it returns.
@@ -14,6 +15,19 @@ public interface SessionIo {
     void send(LinkFrame frame);
 
     void close();
+  }
+
+  /** Bytes that are held back from the client. Exactly one of the methods is called, once. */
+  interface Held {
+    /** Keeps its place among the calls of {@link SessionIo#sendToClient}. */
+    void send();
+
+    void discard();
+  }
+
+  /** Takes over the buffer and keeps its bytes outside memory, unless there is no space. */
+  default Optional<Held> spill(ByteBuf bytes) {
+    return Optional.empty();
   }
 
   /** The session receives the link's frames and its end, also if it cannot be established. */

@@ -17,11 +17,11 @@ final class IntentTest {
           READ            | WITH c AS (SELECT 1) TABLE c
           OTHER           | /*force_master*/ SELECT 1
           OTHER           | /* FORCE_PRIMARY */ START TRANSACTION READ ONLY
-          OTHER           | /* SELECT */ DELETE FROM t
+          WRITE           | /* SELECT */ DELETE FROM t
           OTHER           | /*!50000 DELETE FROM t WHERE id IN */ (SELECT 1)
           OTHER           | /* unterminated SELECT
           OTHER           | SELECTED
-          OTHER           | COMMIT
+          WRITE           | COMMIT
           BEGIN           | begin work;
           BEGIN           | START TRANSACTION WITH CONSISTENT SNAPSHOT, READ WRITE
           BEGIN_READ_ONLY | START TRANSACTION READ ONLY -- comment

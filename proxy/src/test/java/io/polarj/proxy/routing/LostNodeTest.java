@@ -12,10 +12,12 @@ import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
+import io.polarj.sql.session.FileExport;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.transfer.StateChange;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -134,11 +136,13 @@ final class LostNodeTest extends ScriptedCluster {
     promote("b", "c");
     promote("c", "a");
     assertThat(client.executed).containsExactly("a:BEGIN", "a:COMMIT", "b:COMMIT", "c:COMMIT");
-    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), true, false));
+    assertThat(lastTicket())
+        .isEqualTo(new Ticket(2, new Position(20, 1), true, false, false, List.of()));
     assertThat(client.received).isEmpty();
     client.running.report(Outcome.DONE, idleStatus);
     client.query("DELETE");
-    assertThat(lastTicket()).isEqualTo(new Ticket(3, Position.NONE, false, false));
+    assertThat(lastTicket())
+        .isEqualTo(new Ticket(3, Position.NONE, false, false, false, List.of()));
   }
 
   @Test
@@ -148,9 +152,11 @@ final class LostNodeTest extends ScriptedCluster {
     client.query("DELETE");
     idleStatus = withReceipts(30, false, false);
     promote("b", "c");
-    assertThat(lastTicket()).isEqualTo(new Ticket(1, Position.NONE, false, false));
+    assertThat(lastTicket())
+        .isEqualTo(new Ticket(1, Position.NONE, false, false, false, List.of()));
     promote("c", "a");
-    assertThat(lastTicket()).isEqualTo(new Ticket(1, new Position(30, 1), false, false));
+    assertThat(lastTicket())
+        .isEqualTo(new Ticket(1, new Position(30, 1), false, false, false, List.of()));
   }
 
   @Test
@@ -176,6 +182,64 @@ final class LostNodeTest extends ScriptedCluster {
       promote("a", "b");
     }
     assertThat(client.executed).hasSize(Attempts.MAX_LOST_PRIMARIES);
+    assertThat(client.received).contains("is unknown");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"SELECT f()", "/*FORCE_PRIMARY*/ SELECT 1", "/*! SELECT 1 */", "EXECUTE s"})
+  void aQueryIsInDoubtOnlyOnceItHasAnnouncedAnEffect(String sql) {
+    List<LinkFrame> effects =
+        List.of(
+            LinkFrame.Signal.COMMIT,
+            LinkFrame.Signal.SIDE_EFFECT,
+            new LinkFrame.Export(new FileExport("f", 1, "complete")));
+    for (int seed = 0; seed < 100; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      promote("a");
+      connectWithReceipts();
+      Client.FakeLink node = client.query(sql);
+      assertThat(lastTicket().announcesCommit()).isTrue();
+      node.receive(new LinkFrame.Export(new FileExport("f", 1, "")));
+      if (random.nextBoolean()) {
+        node.receive(new LinkFrame.Data(Unpooled.copiedBuffer("row", UTF_8), false, 7));
+      }
+      boolean announced = random.nextBoolean();
+      if (announced) {
+        node.receive(effects.get(random.nextInt(effects.size())));
+      }
+      for (int lost = random.nextInt(Attempts.MAX_LOST_PRIMARIES + 1); lost > 0; lost--) {
+        promote("a");
+        assertThat(announced || client.closed || !lastTicket().retry()).isTrue();
+      }
+      promote("");
+      elapse(backends.primaryWaitNanos());
+      assertThat(client.received)
+          .as("seed %d", seed)
+          .containsPattern(announced ? "is unknown" : "no effect|nothing was executed");
+      assertThat(client.closed).isTrue();
+    }
+  }
+
+  @Test
+  void thePrimaryLearnsOfTheFileOfALostAttempt() {
+    topology("a");
+    connectWithReceipts();
+    FileExport file = new FileExport("f", 1, "complete");
+    client.query("SELECT").receive(new LinkFrame.Export(new FileExport("f", 1, "")));
+    client.running.receive(new LinkFrame.Export(file));
+    promote("b", "c");
+    assertThat(lastTicket().exports()).containsExactly(file);
+  }
+
+  @Test
+  void aCommandWithTooManyFilesIsNotRepeated() {
+    connectWithReceipts();
+    Client.FakeLink node = client.query("CALL p()");
+    for (int id = 0; id <= Attempts.MAX_EXPORTS; id++) {
+      node.receive(new LinkFrame.Export(new FileExport("f" + id, id, "complete")));
+    }
+    node.breaks();
     assertThat(client.received).contains("is unknown");
   }
 
@@ -248,7 +312,8 @@ final class LostNodeTest extends ScriptedCluster {
     client.query("INSERT;DELETE").receive(new LinkFrame.Progress(first, 1, "DELETE".length()));
     promote("b", "c");
     assertThat(client.executed).containsExactly("a:INSERT;DELETE", "b:DELETE");
-    assertThat(lastTicket()).isEqualTo(new Ticket(2, new Position(20, 1), false, false));
+    assertThat(lastTicket())
+        .isEqualTo(new Ticket(2, Position.NONE, false, false, false, List.of()));
     assertThat(client.running.state).containsKey(X);
   }
 
@@ -278,7 +343,7 @@ final class LostNodeTest extends ScriptedCluster {
   }
 
   @Test
-  void aRowThatExceedsTheProxysMemoryIsPassedOnInPieces() {
+  void aRowWithoutMemoryOrDiskSpaceIsPassedOnInPieces() {
     connectWithReceipts();
     Client.FakeLink node = client.query("SELECT");
     for (int i = 0; i < 8; i++) {

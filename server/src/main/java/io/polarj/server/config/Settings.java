@@ -39,6 +39,9 @@ import java.util.stream.Stream;
  * them. {@link Keys} declares the settings.
  */
 public final class Settings {
+  /** Temporary files leave this much of the data directory's disk to the ChunkServers. */
+  private static final long KEEP_FREE_BYTES = 256 << 20;
+
   public static final String FILE = "polarj.conf";
 
   private final SettingValues values;
@@ -469,6 +472,15 @@ public final class Settings {
   public Path spillDirectory(Path dataDirectory) {
     String directory = get(DatabaseKeys.SPILL_DIRECTORY);
     return directory.isEmpty() ? dataDirectory.resolve("tmp") : Path.of(directory);
+  }
+
+  /** The temporary files of one node or proxy. */
+  public SpillSpace newSpillSpace(Path dataDirectory) {
+    long limit = get(DatabaseKeys.SPILL_LIMIT);
+    return new SpillSpace(
+        spillDirectory(dataDirectory),
+        limit == 0 ? Long.MAX_VALUE : limit,
+        get(DatabaseKeys.SPILL_DIRECTORY).isEmpty() ? KEEP_FREE_BYTES : 0);
   }
 
   /** User names and their passwords. */

@@ -5,7 +5,6 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
@@ -29,9 +28,6 @@ public record NodeEnvironment(
     NodeSpec spec,
     UnaryOperator<List<String>> jobCommand,
     SpillSpace spillSpace) {
-  /** Temporary files leave this much of the data directory's disk to the ChunkServers. */
-  private static final long KEEP_FREE_BYTES = 256 << 20;
-
   NodeEnvironment(
       Path dataDirectory,
       ClusterIdentity cluster,
@@ -48,18 +44,7 @@ public record NodeEnvironment(
         loop,
         spec,
         jobCommand,
-        spill(dataDirectory, settings));
-  }
-
-  private static SpillSpace spill(Path dataDirectory, Settings settings) {
-    Path directory = settings.spillDirectory(dataDirectory);
-    long limit =
-        settings.get(DatabaseKeys.SPILL_LIMIT) == 0
-            ? Long.MAX_VALUE
-            : settings.get(DatabaseKeys.SPILL_LIMIT);
-    return settings.get(DatabaseKeys.SPILL_DIRECTORY).isEmpty()
-        ? new SpillSpace(directory, limit, KEEP_FREE_BYTES)
-        : new SpillSpace(directory, limit);
+        settings.newSpillSpace(dataDirectory));
   }
 
   Address sqlAddress() {

@@ -29,6 +29,7 @@ import io.polarj.server.route.DescriptorReceiver;
 import io.polarj.server.route.Destination;
 import io.polarj.server.route.Endpoint;
 import io.polarj.server.security.SqlTls;
+import io.polarj.sql.memory.MemoryPool;
 import io.polarj.sql.protocol.proxied.LinkServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,7 +89,9 @@ public final class ProxyRole implements Role, ClientAcceptor {
             reportReplicas,
             onlyProxy
                 ? Locality.ONE_HOST
-                : Locality.of(cluster.host(), Runtime.getRuntime().availableProcessors()));
+                : Locality.of(cluster.host(), Runtime.getRuntime().availableProcessors()),
+            MemoryPool.ofProcess(),
+            settings.newSpillSpace(data));
     try {
       if (cluster.instance().isDefault()) {
         server.listen(settings.get(ClientKeys.MYSQL_HOST), port);

@@ -26,6 +26,9 @@ public interface CommandEffects {
   /** The transaction has written, and commits next. */
   default void beforeCommit(Transaction transaction, CommitPoint point) {}
 
+  /** Precedes the creation of a file, and again its final name. Throws if that must not happen. */
+  default void beforeExport(FileExport file) {}
+
   /** Precedes any other effect, such as DDL or KILL. Throws if the effect must not happen. */
   default void beforeSideEffect() {}
 

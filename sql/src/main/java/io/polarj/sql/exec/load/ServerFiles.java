@@ -5,13 +5,11 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.metadata.variable.TableVariables;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
 /** The regular files below the directory of secure_file_priv. Relative names start there. */
@@ -29,17 +27,12 @@ public record ServerFiles(String directory) implements FileSource {
     }
   }
 
-  /** Creates a file that does not exist, in a directory that does. Other users cannot read it. */
-  public Path create(String name) {
+  /** The path for a new file, in a directory that exists. */
+  Path locate(String name) {
     try {
       Path written = resolve(name);
-      Path file =
-          real(Objects.requireNonNullElse(written.getParent(), written))
-              .resolve(String.valueOf(written.getFileName()));
-      return Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
-    } catch (FileAlreadyExistsException e) {
-      throw SqlError.FILE_EXISTS.with(name);
+      return real(Objects.requireNonNullElse(written.getParent(), written))
+          .resolve(String.valueOf(written.getFileName()));
     } catch (NoSuchFileException | InvalidPathException e) {
       throw SqlError.CANT_CREATE_FILE.with(name, "no such directory");
     } catch (IOException e) {

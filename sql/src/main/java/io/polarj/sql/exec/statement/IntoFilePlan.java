@@ -3,6 +3,7 @@ package io.polarj.sql.exec.statement;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.load.FieldWriter;
 import io.polarj.sql.exec.load.ServerFiles;
+import io.polarj.sql.exec.load.StagedFile;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.program.OutputFile;
 import io.polarj.sql.metadata.variable.TableVariables;
@@ -15,10 +16,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /** SELECT ... INTO OUTFILE or DUMPFILE. A statement that fails leaves no file. */
 record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.Read {
@@ -42,30 +39,17 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
     if (writer.isAmbiguous()) {
       session.warnings().warn(SqlError.AMBIGUOUS_FIELD_TERM);
     }
-    session.placement().effects().beforeSideEffect();
-    Path path =
-        new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)).create(file.name());
-    long rows;
-    try {
-      rows = write(execution, writer, path);
-    } catch (RuntimeException e) {
-      try {
-        Files.deleteIfExists(path);
-      } catch (IOException second) {
-        e.addSuppressed(second);
-      }
-      throw e;
-    }
-    sink.ok(rows, 0, "");
+    sink.ok(write(session, execution, writer), 0, "");
   }
 
-  private long write(Execution execution, FieldWriter writer, Path path) {
-    try (OutputStream out =
-        new BufferedOutputStream(
-            Files.newOutputStream(path, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
-            1 << 16)) {
+  private long write(Session session, Execution execution, FieldWriter writer) {
+    ServerFiles files = new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV));
+    try (StagedFile staged = new StagedFile(files, file.name(), session.placement().effects())) {
+      OutputStream out = new BufferedOutputStream(staged.output(), 1 << 16);
       Rows rows = new Rows(writer, out);
       query.run(execution, rows);
+      out.flush();
+      staged.publish();
       return rows.count;
     } catch (IOException e) {
       throw SqlError.ERROR_ON_WRITE.with(file.name(), e.getMessage());

@@ -21,6 +21,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Status;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.Discard;
+import io.polarj.sql.session.FileExport;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.StateReader;
 import io.polarj.sql.session.StateWriter;
@@ -56,6 +57,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int ROW_DATA = 13;
   private static final int MID_ROW_DATA = 14;
   private static final int PROGRESS = 15;
+  private static final int EXPORT = 16;
 
   /** The flags of a command. */
   private static final int ASIDE = 1;
@@ -101,6 +103,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
             .writeLong(open.suspension());
       }
       case LinkFrame.Suspended(long token) -> out.writeByte(SUSPENDED).writeLong(token);
+      case LinkFrame.Export(FileExport file) -> writeExport(out.writeByte(EXPORT), file);
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
         if (command.latestCommit().equals(Position.NONE)) {
@@ -157,6 +160,15 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static void writeTicket(ByteBuf out, Ticket ticket) {
     writePosition(out.writeLong(ticket.number()), ticket.lostAfter());
     out.writeBoolean(ticket.transactionLost()).writeBoolean(ticket.rowsSent());
+    out.writeBoolean(ticket.announcesCommit()).writeInt(ticket.exports().size());
+    for (FileExport file : ticket.exports()) {
+      writeExport(out, file);
+    }
+  }
+
+  private static void writeExport(ByteBuf out, FileExport file) {
+    writeText(out, file.name());
+    writeText(out.writeLong(file.id()), file.identity());
   }
 
   private static void writePosition(ByteBuf out, Position position) {
@@ -196,7 +208,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > PROGRESS) {
+    if (length < 1 || type < OPEN || type > EXPORT) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -212,6 +224,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     return switch (type) {
       case OPEN -> readOpen(in);
       case SUSPENDED -> new LinkFrame.Suspended(in.readLong());
+      case EXPORT -> new LinkFrame.Export(readExport(in));
       case CANCEL -> new Cancel(in.readLong());
       case POSITION -> readPosition(in);
       case COMMAND, COMMAND_WITH_POSITION -> {
@@ -219,10 +232,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
         int sequence = in.readUnsignedByte();
         Discard discard = DISCARDS[in.readByte()];
         int flags = in.readByte();
-        Ticket ticket =
-            (flags & TICKET) == 0
-                ? Ticket.NONE
-                : new Ticket(in.readLong(), readPosition(in), in.readBoolean(), in.readBoolean());
+        Ticket ticket = (flags & TICKET) == 0 ? Ticket.NONE : readTicket(in);
         List<StateChange> changes = readChanges(in);
         yield new Command(
             in.retainedSlice(),
@@ -253,6 +263,28 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       default -> Signal.values()[in.readByte()];
     };
+  }
+
+  private static Ticket readTicket(ByteBuf in) {
+    return new Ticket(
+        in.readLong(),
+        readPosition(in),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.readBoolean(),
+        readExports(in));
+  }
+
+  private static List<FileExport> readExports(ByteBuf in) {
+    List<FileExport> files = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      files.add(readExport(in));
+    }
+    return files;
+  }
+
+  private static FileExport readExport(ByteBuf in) {
+    return new FileExport(readText(in), in.readLong(), readText(in));
   }
 
   private static Position readPosition(ByteBuf in) {

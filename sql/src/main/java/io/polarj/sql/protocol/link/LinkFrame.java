@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.protocol.packet.Compression;
 import io.polarj.sql.protocol.packet.Discard;
+import io.polarj.sql.session.FileExport;
 import io.polarj.sql.session.transfer.StateChange;
 import java.net.InetAddress;
 import java.util.List;
@@ -76,13 +77,21 @@ public sealed interface LinkFrame {
    * @param lostAfter NONE, or a position before an attempt whose reply was lost
    * @param transactionLost whether the client still believes in a transaction that no node has
    * @param rowsSent whether the client has rows of a lost attempt, so that only an error can follow
+   * @param announcesCommit whether {@link Signal#COMMIT} must precede the command's first commit
+   * @param exports the files that earlier attempts may have left
    */
-  record Ticket(long number, Position lostAfter, boolean transactionLost, boolean rowsSent) {
-    public static final Ticket NONE = new Ticket(0, Position.NONE, false, false);
+  record Ticket(
+      long number,
+      Position lostAfter,
+      boolean transactionLost,
+      boolean rowsSent,
+      boolean announcesCommit,
+      List<FileExport> exports) {
+    public static final Ticket NONE = new Ticket(0, Position.NONE, false, false, false, List.of());
 
-    /** See {@link Progress}. */
+    /** See {@link Progress}. The proxy must have that before a receipt replaces the last one. */
     public Ticket next() {
-      return new Ticket(number + 1, Position.NONE, false, false);
+      return new Ticket(number + 1, Position.NONE, false, false, true, List.of());
     }
 
     public boolean present() {
@@ -121,6 +130,9 @@ public sealed interface LinkFrame {
    * The client compresses from now on, and expects that of all bytes after the next {@link Data}.
    */
   record StartCompression(Compression compression) implements LinkFrame {}
+
+  /** The command is about to create or publish a file. The proxy records and returns the frame. */
+  record Export(FileExport file) implements LinkFrame {}
 
   /** The only frame of a link that interrupts an offloaded statement. */
   record Cancel(long connectionId) implements LinkFrame {}
@@ -174,7 +186,7 @@ public sealed interface LinkFrame {
   record Data(ByteBuf bytes, boolean last, int rowSequence) implements LinkFrame {
     public static final int NO_ROW = -1;
 
-    /** The bytes end inside a row. */
+    /** The bytes end inside a row, or elsewhere in a result where no error may follow. */
     public static final int MID_ROW = -2;
 
     public Data(ByteBuf bytes, boolean last) {
@@ -226,7 +238,9 @@ public sealed interface LinkFrame {
     SIDE_EFFECT,
     /** The node can neither answer a retried command nor run it again. */
     OUTCOME_UNKNOWN,
-    /** The proxy returns it, which shows that it has received all earlier frames. */
-    ECHO
+    /** The command is about to commit. The proxy returns it, after all earlier frames. */
+    COMMIT,
+    /** A retried command has committed, but its reply and its changes of the session are lost. */
+    REPLY_LOST
   }
 }

@@ -43,6 +43,7 @@ public final class PacketWriter {
   private long handOvers;
   private boolean capturing;
   private boolean betweenRows;
+  private boolean inResult;
   private boolean countsBytes = true;
 
   /**
@@ -76,6 +77,18 @@ public final class PacketWriter {
 
   public void betweenRows(boolean value) {
     betweenRows = value;
+  }
+
+  /**
+   * Whether the statement's own result has begun. A proxy then passes on only whole rows, until the
+   * statement has ended.
+   */
+  public boolean inResult() {
+    return inResult;
+  }
+
+  public void inResult(boolean value) {
+    inResult = value;
   }
 
   public PacketWriter begin() {

@@ -6,9 +6,12 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.load.ServerFiles;
+import io.polarj.sql.exec.load.StagedFile;
+import io.polarj.sql.metadata.variable.TableVariables;
+import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
-import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.protocol.proxied.ReceiptContent.Ok;
 import io.polarj.sql.protocol.proxied.ReceiptContent.Progress;
@@ -17,27 +20,33 @@ import io.polarj.sql.protocol.proxied.ReceiptContent.Result;
 import io.polarj.sql.protocol.proxied.ReceiptContent.Rows;
 import io.polarj.sql.protocol.reply.ResultWriter;
 import io.polarj.sql.session.CommandEffects;
-import io.polarj.sql.session.Redirect;
+import io.polarj.sql.session.FileExport;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionTransaction;
 import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.transfer.SessionState;
 import io.polarj.sql.session.transfer.StateChange;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One attempt to run a command that has a {@link Ticket}. Each of its commits carries a receipt,
- * and any other effect waits until the proxy has agreed not to repeat the command. A retry that
- * finds no receipt therefore knows that the earlier attempts had no effect (P1).
+ * the proxy learns of each file in advance, and any other effect waits until the proxy has agreed
+ * not to repeat the command. A retry that finds no receipt therefore knows that the earlier
+ * attempts had no effect, once it has removed their files (P1).
  *
  * <p>Those attempts have ended: a replaced primary is fenced, and a living one admits a session's
  * new link only after the old one. Used by the connection's thread only.
  */
 @NullMarked
 final class CommandAttempt implements CommandEffects {
+  private static final Logger LOG = LoggerFactory.getLogger(CommandAttempt.class);
+
   private final Session session;
   private final SessionState state;
   private final LinkPackets packets;
@@ -55,9 +64,7 @@ final class CommandAttempt implements CommandEffects {
   private boolean committedEarlier;
   private boolean sideEffect;
   private boolean nodeFailed;
-
-  /** Whether the proxy may still take an earlier statement for the current one. */
-  private boolean aheadOfProxy;
+  private boolean completedEarlier;
 
   CommandAttempt(
       Session session, SessionState state, LinkPackets packets, long sessionKey, Ticket ticket) {
@@ -72,9 +79,7 @@ final class CommandAttempt implements CommandEffects {
 
   /** The attempt for the command's next statement, once this one's progress has been sent. */
   CommandAttempt next() {
-    CommandAttempt next = new CommandAttempt(session, state, packets, sessionKey, ticket.next());
-    next.aheadOfProxy = true;
-    return next;
+    return new CommandAttempt(session, state, packets, sessionKey, ticket.next());
   }
 
   /** Continues where earlier attempts have left the session. Returns false if that is unknown. */
@@ -85,7 +90,20 @@ final class CommandAttempt implements CommandEffects {
     if (ticket.transactionLost() && !committed) {
       session.transactions().replaceLost();
     }
-    return true;
+    return committed || withdrawExports();
+  }
+
+  private boolean withdrawExports() {
+    try {
+      for (FileExport file : ticket.exports()) {
+        StagedFile.withdraw(
+            new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)), file);
+      }
+      return true;
+    } catch (IOException e) {
+      LOG.warn("connection {} cannot remove the file of a lost export", session.connectionId(), e);
+      return false;
+    }
   }
 
   private boolean resolve() {
@@ -105,7 +123,8 @@ final class CommandAttempt implements CommandEffects {
     session.consistency().committed();
     ReceiptContent content = ReceiptContent.decode(receipt.content());
     toReplay = content instanceof Result stored ? stored : null;
-    return content != Progress.PARTIAL;
+    completedEarlier = toReplay != null || content == Progress.COMPLETE;
+    return toReplay != null || content == Progress.TRANSACTION_COMMITTED;
   }
 
   @Override
@@ -159,8 +178,8 @@ final class CommandAttempt implements CommandEffects {
 
   @Override
   public void beforeCommit(Transaction transaction, CommitPoint point) {
-    if (aheadOfProxy) {
-      confirm(Signal.ECHO); // This receipt replaces that of any earlier statement.
+    if (ticket.announcesCommit() && !committed && !sideEffect) {
+      packets.confirm(Signal.COMMIT);
     }
     if (receipts != null) {
       receipts.attach(
@@ -194,32 +213,20 @@ final class CommandAttempt implements CommandEffects {
         state.peekChanges().stream()
             .filter(change -> change.key().kind() != StateKey.Kind.STATEMENT)
             .toList();
-    return state.withholdsEssentials() ? Progress.PARTIAL : new Result(reply, changes);
+    return state.withholdsEssentials() ? Progress.COMPLETE : new Result(reply, changes);
   }
 
   @Override
   public void beforeSideEffect() {
-    if (sideEffect) {
-      return;
-    }
-    try {
-      confirm(Signal.SIDE_EFFECT);
+    if (!sideEffect) {
+      packets.confirmOrRedirect(Signal.SIDE_EFFECT);
       sideEffect = true;
-    } catch (SqlException e) {
-      // Unlike an error, this passes through the condition handlers of a procedure.
-      throw new Redirect(Redirect.Reason.UNAVAILABLE, e);
     }
   }
 
-  private void confirm(Signal signal) {
-    try {
-      packets.confirm(signal);
-      aheadOfProxy = false;
-    } catch (PacketChannel.Closed e) {
-      packets.abort();
-      nodeFailed = true;
-      throw new SqlException(SqlError.NET_ERROR_ON_WRITE, "The proxy does not answer", e);
-    }
+  @Override
+  public void beforeExport(FileExport file) {
+    packets.confirmOrRedirect(new LinkFrame.Export(file));
   }
 
   @Override
@@ -238,7 +245,14 @@ final class CommandAttempt implements CommandEffects {
 
   /** Whether the reply would show a fault of this node, which a retry can hide. */
   boolean needsRetry() {
-    return nodeFailed && !sideEffect && !session.statement().connectionKilled();
+    return (nodeFailed || packets.aborted())
+        && !sideEffect
+        && !session.statement().connectionKilled();
+  }
+
+  /** What the proxy learns of a command that this attempt cannot answer. */
+  Signal knownOutcome() {
+    return completedEarlier ? Signal.REPLY_LOST : Signal.OUTCOME_UNKNOWN;
   }
 
   /** Whether the reply contradicts a receipt, as when a prepared statement's table is now gone. */

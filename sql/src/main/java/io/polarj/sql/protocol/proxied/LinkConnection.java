@@ -25,6 +25,7 @@ import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.CommandEffects;
+import io.polarj.sql.session.FileExport;
 import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.SessionPlacement;
@@ -75,6 +76,15 @@ final class LinkConnection implements ServedConnection {
 
   /** Where the reply to the current statement starts. */
   private PacketWriter.Mark mark;
+
+  /** A read-only transaction can export a file, and has no other effect. */
+  private final CommandEffects replicaEffects =
+      new CommandEffects() {
+        @Override
+        public void beforeExport(FileExport file) {
+          packets.confirmOrRedirect(new LinkFrame.Export(file));
+        }
+      };
 
   LinkConnection(LinkEnd io, ServerContext server, LinkFrame.Open open) {
     this.io = io;
@@ -240,6 +250,8 @@ final class LinkConnection implements ServedConnection {
       prepareFor(command);
       if (command.ticket().present()) {
         beginAttempt(command.ticket());
+      } else if (placement.offloaded() && open.sessionKey() != 0) {
+        placement.effects(replicaEffects);
       }
       statementBegins();
       session.consistency().latestCommit(command.latestCommit().inLog());
@@ -306,7 +318,7 @@ final class LinkConnection implements ServedConnection {
         releaseReceipt();
       }
       if (!attempt.begin()) {
-        throw outcomeUnknown();
+        throw cannotAnswer();
       }
     } catch (EngineException e) {
       throw new PacketChannel.Closed("cannot resolve a command: " + e.getMessage(), e);
@@ -316,19 +328,20 @@ final class LinkConnection implements ServedConnection {
 
   private void endAttempt() throws PacketChannel.Closed {
     hasReceipt |= attempt.committed();
-    if ((attempt.needsRetry() || client.closed()) && packets.writer().rewind(mark)) {
-      client.close(); // Without a reply, the proxy retries.
+    if ((attempt.needsRetry() || client.closed())
+        && (packets.writer().rewind(mark) || packets.writer().inResult())) {
+      client.close(); // Without the end of a reply, the proxy retries.
       throw new PacketChannel.Closed("the node cannot finish the command", null);
     }
     if (attempt.contradictsReceipt()) {
-      throw outcomeUnknown();
+      throw cannotAnswer();
     }
   }
 
-  private PacketChannel.Closed outcomeUnknown() {
-    io.write(Signal.OUTCOME_UNKNOWN);
+  private PacketChannel.Closed cannotAnswer() {
+    io.write(attempt.knownOutcome());
     io.flush();
-    return new PacketChannel.Closed("the outcome of a command is unknown", null);
+    return new PacketChannel.Closed("the reply to a command is lost", null);
   }
 
   private Optional<Receipts> receipts() {
@@ -412,6 +425,7 @@ final class LinkConnection implements ServedConnection {
           new Report(Outcome.DONE, status(false), state.takeChanges(), false, null, sequence);
       packets.send(new LinkFrame.Progress(report, headerBytes, restBytes));
     }
+    packets.writer().inResult(false);
     packets.writer().send();
     mark = packets.writer().mark();
     if (attempt != null) {

@@ -2,6 +2,8 @@ package io.polarj.sql.protocol.proxied;
 
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.ProxiedTls;
@@ -10,6 +12,7 @@ import io.polarj.sql.protocol.packet.PacketChannel;
 import io.polarj.sql.protocol.packet.PacketFramer;
 import io.polarj.sql.protocol.packet.PacketWriter;
 import io.polarj.sql.session.ClientTls;
+import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.StatementRestart;
 import io.polarj.sql.session.monitor.SessionStatistics;
@@ -33,6 +36,7 @@ final class LinkPackets implements PacketChannel {
   private LongSupplier writeTimeoutSeconds = () -> 60;
   private ClientTls established = ClientTls.NONE;
   private boolean reporting;
+  private boolean aborted;
 
   LinkPackets(LinkEnd io, LinkFrame.Open open, Session session) {
     this.io = io;
@@ -69,36 +73,58 @@ final class LinkPackets implements PacketChannel {
   }
 
   private int rowSequence(boolean complete) {
-    if (!marksLastData || !writer.betweenRows()) {
+    if (!marksLastData || !writer.inResult() || (reporting && complete)) {
       return LinkFrame.Data.NO_ROW;
     }
-    return complete ? (writer.mark().sequence() - 1) & 0xff : LinkFrame.Data.MID_ROW;
+    return complete && writer.betweenRows()
+        ? (writer.mark().sequence() - 1) & 0xff
+        : LinkFrame.Data.MID_ROW;
   }
 
   /** Sends the gathered packets and then the frame, in one system call. */
   void send(LinkFrame frame) {
     reporting =
         marksLastData && (frame instanceof LinkFrame.Report || frame instanceof LinkFrame.Progress);
+    writer.inResult(reporting);
     writer.handOver();
+    writer.inResult(false);
     reporting = false;
     io.write(frame);
     io.flush();
   }
 
-  /** Sends a signal ahead of the gathered packets, and waits until the proxy returns it. */
-  void confirm(Signal signal) throws Closed {
-    io.write(signal);
+  /**
+   * Sends a frame ahead of the gathered packets, and waits until the proxy returns it. Otherwise it
+   * ends the link, but not the client's connection, and throws.
+   */
+  void confirm(LinkFrame frame) {
+    io.write(frame);
     io.flush();
-    LinkFrame answer = io.read(writeTimeoutSeconds.getAsLong(), () -> false);
-    if (answer != signal) {
-      LinkServer.release(answer);
-      throw new Closed("the client disconnected", null);
+    try {
+      LinkFrame answer = io.read(writeTimeoutSeconds.getAsLong(), () -> false);
+      if (!frame.equals(answer)) {
+        LinkServer.release(answer);
+        throw new Closed("the client disconnected", null);
+      }
+    } catch (Closed e) {
+      io.close();
+      aborted = true;
+      throw new SqlException(SqlError.NET_ERROR_ON_WRITE, "The proxy does not answer", e);
     }
   }
 
-  /** Ends the link, but not the client's connection. */
-  void abort() {
-    io.close();
+  /** Unlike an error, the redirect passes through the condition handlers of a procedure. */
+  void confirmOrRedirect(LinkFrame frame) {
+    try {
+      confirm(frame);
+    } catch (SqlException e) {
+      throw new Redirect(Redirect.Reason.UNAVAILABLE, e);
+    }
+  }
+
+  /** Whether a confirmation has failed. */
+  boolean aborted() {
+    return aborted;
   }
 
   PacketFramer.Packet unwrap(LinkFrame.Command command) {

@@ -19,7 +19,9 @@ sealed interface ReceiptContent {
     /** The command can be neither answered nor repeated. */
     PARTIAL,
     /** It has only committed the open transaction, so it can run again without one. */
-    TRANSACTION_COMMITTED;
+    TRANSACTION_COMMITTED,
+    /** The statement is complete, but its changes of the session are too large to keep. */
+    COMPLETE;
 
     @Override
     public byte[] encode() {
@@ -36,7 +38,7 @@ sealed interface ReceiptContent {
 
   /** The statement is complete, with this reply and these changes of its session. */
   record Result(Reply reply, List<StateChange> changes) implements ReceiptContent {
-    /** A result that is too large loses its rows, or else becomes {@link Progress#PARTIAL}. */
+    /** A result that is too large loses its rows, or else becomes {@link Progress#COMPLETE}. */
     @Override
     public byte[] encode() {
       StateWriter out = new StateWriter().flag(reply instanceof Rows);
@@ -49,7 +51,7 @@ sealed interface ReceiptContent {
       for (StateChange change : changes) {
         valueBytes += change.value() == null ? 0 : change.value().length;
         if (valueBytes > Receipts.MAX_CONTENT_BYTES) {
-          return Progress.PARTIAL.encode();
+          return Progress.COMPLETE.encode();
         }
         out.integer(change.key().kind().ordinal()).text(change.key().name()).bytes(change.value());
       }
@@ -59,7 +61,7 @@ sealed interface ReceiptContent {
       }
       return reply instanceof Rows rows && rows.packets().length > 0
           ? new Result(new Rows(new byte[0], 0), changes).encode()
-          : Progress.PARTIAL.encode();
+          : Progress.COMPLETE.encode();
     }
   }
 

@@ -46,6 +46,7 @@ public final class ResultWriter implements ResultSink {
         described.encoded(
             ResultEncoding.of(session).results(),
             column -> reply.out().capture(() -> reply.column(session, column)));
+    reply.out().inResult(additionalStatus == 0);
     reply.out().begin().writeLengthEncoded(definitions.length).end();
     for (byte[] definition : definitions) {
       reply.out().begin().writeBytes(definition).end();

@@ -82,6 +82,7 @@ public final class PreparedStatements implements PreparedSource {
     handles.put(handle.id(), handle);
     List<ResultColumn> columns = statement.columns();
     int parameters = statement.parameterCount();
+    reply.out().inResult(true);
     reply.out().begin().writeByte(0).writeInt(handle.id()).writeShort(columns.size());
     reply.out().writeShort(parameters).writeByte(0);
     reply.out().writeShort(Math.min(session.warnings().count(), 0xffff)).end();
@@ -159,6 +160,7 @@ public final class PreparedStatements implements PreparedSource {
       reply.ok(session, rows.affected(), rows.lastInsertId(), status, rows.info());
       return;
     }
+    reply.out().inResult(true);
     reply.out().begin().writeLengthEncoded(rows.columns().size()).end();
     for (ResultColumn column : rows.columns()) {
       reply.column(session, column);
@@ -180,6 +182,7 @@ public final class PreparedStatements implements PreparedSource {
       handle.cursor(null);
       throw missingCursor(handle);
     }
+    reply.out().inResult(true);
     reply.out().betweenRows(true);
     for (long i = 0; i < wanted && !cursor.isEmpty(); i++) {
       session.statistics().increment(StatusCounter.POLARJ_ROWS_SENT);
