@@ -155,7 +155,9 @@ final class PfsToolsTest {
     Path large = Files.write(local.resolve("large"), new byte[6 << 20]);
     pfs("mkfs", "--volume", "tiny", "--size", "8M", "--chunk-size", "4M");
     refused(
-        "full: ", "growfs --volume NAME", pfs("cp", "--volume", "tiny", large.toString(), "pfs:/"));
+        "full: ",
+        "growfs --volume tiny SIZE",
+        pfs("cp", "--volume", "tiny", large.toString(), "pfs:/"));
     assertThat(pfs("ls", "--volume", "tiny").out()).as("no partial file").isEmpty();
     refused("no volume none;", "mkfs", pfs("cp", "--volume", "none", large.toString(), "pfs:/"));
     refused("/none: ", "No such file", data("cp", "/none", "pfs:/"));

@@ -301,7 +301,8 @@ public final class RemoteVolume implements AutoCloseable {
             takeOver,
             lock ->
                 publishingChanges(
-                    PfsVolume.mountReadWrite(device, lock, SystemClock.INSTANCE), info));
+                    PfsVolume.mountReadWrite(device, lock, SystemClock.INSTANCE).named(info.name()),
+                    info));
   }
 
   /** Notifies the volume's readers of file changes from now on. */

@@ -195,9 +195,14 @@ final class Blocks {
                 + (long) wanted * layout.blockBytes()
                 + " bytes requested, "
                 + ((long) map.free() + pending) * layout.blockBytes()
-                + " free; enlarge it with `polarj pfs growfs --volume NAME SIZE`");
+                + " free; "
+                + growthAdvice());
       }
     }
+  }
+
+  String growthAdvice() {
+    return growth.advice();
   }
 
   private List<Run> take(int wanted) {

@@ -19,6 +19,7 @@ final class Growth {
   private final VolumeMetadata metadata;
 
   private volatile PfsVolume.FullHandler whenFull = _ -> {};
+  private volatile String advice = "enlarge its device";
 
   /** The last growth transaction, even if it failed, or null. */
   private JournalWriter.Ticket newest;
@@ -36,6 +37,15 @@ final class Growth {
   void follow() {
     device.whenGrown(() -> Thread.startVirtualThread(this::growIfPossible));
     growIfPossible();
+  }
+
+  void volumeName(String name) {
+    advice = "enlarge it with `polarj pfs growfs --volume " + name + " SIZE`";
+  }
+
+  /** The remedy for a full volume. */
+  String advice() {
+    return advice;
   }
 
   void whenFull(PfsVolume.FullHandler handler) {

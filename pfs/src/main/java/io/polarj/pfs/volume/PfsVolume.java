@@ -293,6 +293,12 @@ public final class PfsVolume implements FileSystem {
     growth.whenFull(handler);
   }
 
+  /** Sets the name that PolarCtrl knows the volume by, for the advice in errors. */
+  public PfsVolume named(String name) {
+    growth.volumeName(name);
+    return this;
+  }
+
   /** The largest volume that this file system can use, which follows from its block size. */
   public long maxVolumeBytes() {
     return layout.maxVolumeBytes();

@@ -37,10 +37,10 @@ final class SlotGrowth {
     if (metadata.withReadLock(Namespace::objectCount) > had) {
       return;
     }
-    if (metadata.withReadLock(Namespace::addedSlots).size() == MetadataObject.MAX_SLOT_AREAS) {
-      throw full(what, "its " + had + " metadata objects are the maximum", null);
-    }
     Blocks blocks = metadata.checkWritable(what).blocks();
+    if (metadata.withReadLock(Namespace::addedSlots).size() == MetadataObject.MAX_SLOT_AREAS) {
+      throw full(what, blocks, "its " + had + " metadata objects are the maximum", null);
+    }
     VolumeLayout layout = metadata.withReadLock(Namespace::layout);
     long slots = (long) had * MetadataObject.BYTES;
     long max = Math.max(1, blocks.free() / FREE_DIVISOR);
@@ -67,7 +67,7 @@ final class SlotGrowth {
     try {
       runs = new ArrayList<>(blocks.reserve(wanted));
     } catch (PfsException e) {
-      throw e.errno() == Errno.ENOSPC ? full(what, "no block is free for them", e) : e;
+      throw e.errno() == Errno.ENOSPC ? full(what, blocks, "no block is free for them", e) : e;
     }
     Run longest = runs.stream().max(Comparator.comparingInt(Run::count)).orElseThrow();
     runs.remove(longest);
@@ -75,13 +75,14 @@ final class SlotGrowth {
     return longest;
   }
 
-  private static PfsException full(String what, String why, PfsException cause) {
+  private static PfsException full(String what, Blocks blocks, String why, PfsException cause) {
     return new PfsException(
         Errno.ENOSPC,
         what
             + ": the volume has no space for more names and extents: "
             + why
-            + "; remove files, or enlarge it with `polarj pfs growfs --volume NAME SIZE`",
+            + "; remove files, or "
+            + blocks.growthAdvice(),
         cause);
   }
 }

@@ -78,7 +78,7 @@ final class SlotGrowthTest {
         .isInstanceOfSatisfying(
             PfsException.class, e -> assertThat(e.errno()).isEqualTo(Errno.ENOSPC))
         .hasMessageContaining("no space for more names")
-        .hasMessageContaining("growfs");
+        .hasMessageContaining("enlarge its device");
     device.grow();
     fs.grow();
     assertThat(fs.inodes().free()).isGreaterThan(2000);

@@ -48,6 +48,10 @@ final class GrowCommand implements Callable<Integer> {
     }
     VolumeInfo grown = grow();
     System.out.println(grown.name() + " has " + ByteSize.format(grown.sizeBytes()));
+    if (grown.writer().isEmpty() && target.isInstance()) {
+      System.out.println("its file system grows when the instance starts");
+      return 0;
+    }
     return grown.writer().isEmpty()
         ? target.writing(GrowCommand::printSpace)
         : target.reading(files -> await(files, grown));

@@ -149,9 +149,14 @@ final class PfsTarget {
         body);
   }
 
+  boolean isInstance() {
+    return InstanceDirectory.list(dataDirectory()).stream()
+        .anyMatch(it -> it.name().equals(volume));
+  }
+
   /** A stopped instance has no writer that would keep this command out. */
   private void requireNoInstance() {
-    if (InstanceDirectory.list(dataDirectory()).stream().anyMatch(it -> it.name().equals(volume))) {
+    if (isInstance()) {
       throw new StartException(
           "%s: volume %s belongs to the instance of that name; write to a clone of its snapshot instead"
               .formatted(tool.name(), volume));

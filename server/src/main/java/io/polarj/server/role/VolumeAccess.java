@@ -229,7 +229,7 @@ public final class VolumeAccess implements AutoCloseable {
       PfsVolume mount;
       if (writer) {
         VolumeLock lock = lock(name, loop, client, volume, device, lease, onLost);
-        mount = PfsVolume.mountReadWrite(mounted, lock, SystemClock.INSTANCE);
+        mount = PfsVolume.mountReadWrite(mounted, lock, SystemClock.INSTANCE).named(volume.name());
         FileNews.publishChanges(mount, loop, client, volume.id());
       } else {
         mount = PfsVolume.mountReadOnly(mounted, SystemClock.INSTANCE);
