@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +79,7 @@ public final class ChunkServer {
   private Disk disk;
   private Peers peers;
   private DiskSharing sharing;
+  private LongConsumer headroomWatcher = _ -> {};
   private Quiescence quiescence;
   private Repairs repairs;
   private Scrubber scrubber;
@@ -234,6 +236,13 @@ public final class ChunkServer {
     }
   }
 
+  /**
+   * After each heartbeat, tells the watcher how many bytes other files must leave free on the host.
+   */
+  public void onHeadroom(LongConsumer watcher) {
+    headroomWatcher = watcher;
+  }
+
   public DiskState diskState() {
     if (disk == null) {
       return DiskState.RECOVERING;
@@ -371,6 +380,7 @@ public final class ChunkServer {
           reply.nodes().forEach(peers::moved);
           rotation.answered();
           sharing.enable(reply.shared());
+          headroomWatcher.accept(sharing.hostBytes());
         }
       }
       case DiskShares shares -> sharing.heard(shares);

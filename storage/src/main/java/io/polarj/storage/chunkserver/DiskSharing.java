@@ -5,6 +5,7 @@ import io.polarj.platform.net.Link;
 import io.polarj.storage.block.BlockUse;
 import io.polarj.storage.protocol.DiskShares;
 import io.polarj.storage.protocol.GroupMember;
+import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.store.Disk;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,12 @@ final class DiskSharing {
   private final Map<Integer, PeerReport> reports = new TreeMap<>();
   private boolean enabled;
   private long unreportedBlocks;
+
+  /**
+   * Other files on the host shrink a sparse disk, which must not turn headroom into common blocks.
+   */
+  private long peakBlocks;
+
   private List<Long> heavyWriters = List.of();
 
   DiskSharing(ChunkServerConfig config, Clock clock, Disk disk, Peers peers) {
@@ -56,9 +63,14 @@ final class DiskSharing {
       return;
     }
     enabled = shared;
+    peakBlocks = 0;
     disk.contended(false);
     ledger.volumes(shared ? disk.volumes() : Set.of());
     disk.onVolumeUse(shared ? this::used : BlockUse.IGNORED);
+  }
+
+  int node() {
+    return config.node();
   }
 
   boolean enabled() {
@@ -76,7 +88,17 @@ final class DiskSharing {
   }
 
   private void balance() {
-    ledger.balance(disk.usedBlocks() + disk.freeShareBlocks(), freeBlocks());
+    peakBlocks = Math.max(peakBlocks, disk.usedBlocks() + disk.freeShareBlocks());
+    ledger.balance(peakBlocks, freeBlocks());
+  }
+
+  /** The free space that the host's file system must have for the headroom of all volumes. */
+  long hostBytes() {
+    if (!enabled || !disk.sparse()) {
+      return 0;
+    }
+    balance();
+    return (ledger.heldBack() + config.reserveBlocks()) * StorageLimits.BLOCK_BYTES;
   }
 
   /** The blocks that the volume may allocate here. */

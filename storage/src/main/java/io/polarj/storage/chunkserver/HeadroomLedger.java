@@ -101,6 +101,10 @@ final class HeadroomLedger {
     return headroom;
   }
 
+  long heldBack() {
+    return headroom * volumes.size();
+  }
+
   long common() {
     return common;
   }

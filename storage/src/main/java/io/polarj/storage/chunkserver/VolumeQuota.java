@@ -4,9 +4,10 @@ import io.polarj.storage.chunkserver.BlockQuota.Answer;
 import io.polarj.storage.chunkserver.DiskSharing.PeerReport;
 import io.polarj.storage.protocol.StorageLimits;
 import io.polarj.storage.store.Disk;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -20,11 +21,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class VolumeQuota {
+  private record Share(long volume, int node) {}
+
   private final Disk disk;
   private final DiskSharing sharing;
 
-  /** By volume, the blocks that this node has admitted since the share ran out. */
-  private final Map<Long, Integer> overdrafts = new TreeMap<>();
+  /** The blocks that this node has admitted since the share ran out. Never iterated. */
+  private final Map<Share, Integer> overdrafts = new HashMap<>();
 
   VolumeQuota(Disk disk, DiskSharing sharing) {
     this.disk = disk;
@@ -45,10 +48,16 @@ final class VolumeQuota {
             .flatMap(member -> Stream.ofNullable(sharing.reportOf(member.node())))
             .filter(report -> report.shares().freeBlocks() >= blocks)
             .toList();
-    if ((sharing.allowance(volume) < blocks && sharing.freeBlocks() >= blocks)
-        || others.stream().anyMatch(report -> report.shares().allowance(volume) < blocks)) {
+    List<Share> usedUp = new ArrayList<>();
+    if (sharing.allowance(volume) < blocks && sharing.freeBlocks() >= blocks) {
+      usedUp.add(new Share(volume, sharing.node()));
+    }
+    others.stream()
+        .filter(report -> report.shares().allowance(volume) < blocks)
+        .forEach(report -> usedUp.add(new Share(volume, report.shares().node())));
+    if (!usedUp.isEmpty()) {
       return length <= StorageLimits.MAX_EMERGENCY_WRITE_BYTES
-          ? overdraw(volume, blocks)
+          ? overdraw(usedUp, blocks)
           : Answer.FULL;
     }
     for (PeerReport report : others) {
@@ -58,22 +67,23 @@ final class VolumeQuota {
       }
     }
     others.forEach(report -> report.admitted().merge(volume, blocks, Integer::sum));
-    overdrafts.remove(volume);
+    overdrafts.remove(new Share(volume, sharing.node()));
+    others.forEach(report -> overdrafts.remove(new Share(volume, report.shares().node())));
     return Answer.FREE;
   }
 
-  private Answer overdraw(long volume, int blocks) {
-    int overdraft = overdrafts.getOrDefault(volume, 0) + blocks;
-    if (overdraft > disk.emergencyBlocks() / BlockQuota.SHARES) {
+  private Answer overdraw(List<Share> shares, int blocks) {
+    int limit = disk.emergencyBlocks() / BlockQuota.SHARES;
+    if (shares.stream().anyMatch(share -> overdrafts.getOrDefault(share, 0) + blocks > limit)) {
       return Answer.FULL;
     }
-    overdrafts.put(volume, overdraft);
+    shares.forEach(share -> overdrafts.merge(share, blocks, Integer::sum));
     return Answer.FREE;
   }
 
   /** An instance has the name of its volume. The text reaches its SQL clients. */
   static String refusal(Group group) {
-    return "'%s' has used up its share of the disks, and the rest is kept for other instances; delete its tables or snapshots, or grow the disks"
+    return "'%s' has used up its share of the disks, and the rest is kept for other instances; delete its tables, snapshots or clones, or grow the disks"
         .formatted(group.stored().info().volume().name());
   }
 }

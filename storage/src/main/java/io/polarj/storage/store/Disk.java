@@ -137,6 +137,11 @@ public final class Disk {
     return table.heldBlocks();
   }
 
+  /** Whether the disk takes its space from the host on demand. */
+  public boolean sparse() {
+    return host.sparse();
+  }
+
   private boolean lacksHostSpace() {
     return dirty.lacksSpace() || tableSpace.lacksSpace();
   }

@@ -38,6 +38,7 @@ final class SharedPool {
 
   final StepLoop loop = new StepLoop();
   final List<ChunkServer> servers = new ArrayList<>();
+  final List<SerialDevice> devices = new ArrayList<>();
   private final List<Link> links = new ArrayList<>();
   private final TreeMap<Long, Consumer<WriteReply>> pending = new TreeMap<>();
   private long sequence;
@@ -47,6 +48,7 @@ final class SharedPool {
     InProcessNetwork client = new InProcessNetwork(hub, loop);
     for (int node = 1; node <= diskMebibytes.length; node++) {
       SerialDevice device = new SerialDevice(loop, (long) diskMebibytes[node - 1] << 20);
+      devices.add(device);
       DiskGeometry geometry = DiskGeometry.of(device.size(), (long) walMebibytes << 20, 128 << 10);
       new DiskFormatter(device)
           .format(node, 1, node, geometry, false, (_, error) -> assertThat(error).isNull());

@@ -2,13 +2,17 @@ package io.polarj.storage.chunkserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.disk.HostSpace;
 import io.polarj.storage.protocol.ChangeSnapshots;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.CreateChunk;
 import io.polarj.storage.protocol.DetachChunk;
 import io.polarj.storage.protocol.DiskState;
 import io.polarj.storage.protocol.Status;
+import io.polarj.storage.store.Disk;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +52,48 @@ final class SharedSpaceTest {
         .as("while the discarded blocks await a checkpoint")
         .isEqualTo(headroom(pool, 1, 2));
     assertThat(pool.fill(greedy, 0, PAGE)).isEqualTo(50 - overdraft);
+  }
+
+  @Test
+  void writesToOtherDisksDoNotRenewAnOverdraft() {
+    SharedPool pool = new SharedPool(8, 200, 200, 32, 200);
+    ChunkId tight = pool.create(1, 0, 1, 2, 3);
+    ChunkId roomy = pool.create(1, 1, 1, 2, 4);
+    pool.create(2, 0, 1, 2, 3);
+    pool.share(true);
+    int filled = pool.fill(tight, 0, SECTOR);
+
+    assertThat(pool.write(roomy, 0, PAGE).status()).isEqualTo(Status.OK);
+    assertThat(pool.fill(tight, filled, SECTOR)).isZero();
+  }
+
+  @Test
+  void filesThatLeaveTheRequestedSpaceDoNotReduceTheHeadroom() {
+    SharedPool pool = new SharedPool(8, 64, 64, 64);
+    ChunkId greedy = pool.create(1, 0, 1, 2, 3);
+    ChunkId neighbour = pool.create(2, 0, 1, 2, 3);
+    Disk disk = pool.servers.getFirst().disk();
+    long preallocated = (64 << 20) - disk.totalBlocks() * SharedPool.BLOCK;
+    LongConsumer leave =
+        bytes ->
+            pool.devices.forEach(
+                device -> device.hostSpace(new HostSpace("host", preallocated + bytes, 0)));
+    AtomicLong requested = new AtomicLong(-1);
+    pool.servers.getFirst().onHeadroom(requested::set);
+    pool.share(true);
+    assertThat(requested).as("a fully allocated disk").hasValue(0);
+    int headroom = headroom(pool, 1, 2);
+    leave.accept(1 << 30);
+    pool.pass(2000);
+    pool.share(true);
+
+    leave.accept(requested.get());
+    pool.pass(2000);
+    for (ChunkId chunk : List.of(greedy, neighbour)) {
+      assertThat(pool.fill(chunk, 0, PAGE)).isBetween(headroom - SLACK, headroom + SLACK);
+    }
+    pool.share(false);
+    assertThat(requested).hasValue(0);
   }
 
   @Test
