@@ -1,5 +1,7 @@
 package io.polarj.backup.store;
 
+import io.polarj.platform.disk.LocalSpace;
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -17,6 +19,9 @@ record DirectoryStore(Path root) implements ObjectStore {
   static final Duration DEADLINE = Duration.ofMinutes(2);
 
   private static final String PARTIAL = ".polarj-partial/";
+
+  /** Locks and registrations are smaller. Pruning needs them in order to free space. */
+  private static final int MAX_RECORD_BYTES = 4096;
 
   /**
    * The second check notices a mount that went away during the write, which may then have reached
@@ -47,14 +52,22 @@ record DirectoryStore(Path root) implements ObjectStore {
       }
       createBelowRoot(file.getParent());
       createBelowRoot(root.resolve(PARTIAL));
+      LocalSpace.claim(
+          root,
+          content.length,
+          content.length <= MAX_RECORD_BYTES ? LocalSpace.Use.RECORDS : LocalSpace.Use.BULK);
+      long replacedBytes = file.toFile().length();
       Path partial = Files.createTempFile(root.resolve(PARTIAL), null, null);
       try {
         Files.write(partial, content);
         PrivateFiles.sync(partial);
         PrivateFiles.rename(partial, file);
+        LocalSpace.release(root, replacedBytes);
       } finally {
-        Files.deleteIfExists(partial);
+        LocalSpace.delete(partial);
       }
+    } catch (NoSpaceException e) {
+      throw e;
     } catch (IOException e) {
       throw new IOException(
           "cannot write %s (%s); check the target's free space and permissions".formatted(file, e),
@@ -110,7 +123,7 @@ record DirectoryStore(Path root) implements ObjectStore {
   @Override
   public void delete(String key) throws IOException {
     Path file = root.resolve(key);
-    if (Files.deleteIfExists(file)) {
+    if (LocalSpace.delete(file)) {
       PrivateFiles.sync(file.getParent());
     }
   }

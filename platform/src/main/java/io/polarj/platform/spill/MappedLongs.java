@@ -36,15 +36,17 @@ public final class MappedLongs implements AutoCloseable {
     if (channel == null) {
       channel = space.open();
     }
-    long position = reservedBytes;
-    space.reserve(bytes - reservedBytes);
-    reservedBytes = bytes;
     try {
       // Writing the zeros reports a full disk here, instead of as SIGBUS on a later store.
       ByteBuffer zeros = ByteBuffer.allocate(SpillFile.BUFFER_BYTES);
-      while (position < bytes) {
-        zeros.clear().limit((int) Math.min(zeros.capacity(), bytes - position));
-        position += channel.write(zeros, position);
+      while (reservedBytes < bytes) {
+        zeros.clear().limit((int) Math.min(zeros.capacity(), bytes - reservedBytes));
+        // In pieces, because other processes see only the space that has been written.
+        space.reserve(zeros.limit());
+        reservedBytes += zeros.limit();
+        while (zeros.hasRemaining()) {
+          channel.write(zeros, reservedBytes - zeros.remaining());
+        }
       }
       unmap();
       arena = Arena.ofConfined();

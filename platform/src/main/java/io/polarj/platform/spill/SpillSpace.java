@@ -1,5 +1,7 @@
 package io.polarj.platform.spill;
 
+import io.polarj.platform.disk.LocalSpace;
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
@@ -141,6 +143,12 @@ public final class SpillSpace {
           true,
           null);
     }
+    try {
+      LocalSpace.claim(directory, bytes, LocalSpace.Use.BULK);
+    } catch (NoSpaceException e) {
+      usedBytes.addAndGet(-bytes);
+      throw new SpillException(e.getMessage() + " (spill.directory)", true, e);
+    }
   }
 
   /**
@@ -155,6 +163,7 @@ public final class SpillSpace {
   void closed(long reservedBytes) {
     usedBytes.addAndGet(-reservedBytes);
     openFiles.decrementAndGet();
+    LocalSpace.release(directory, reservedBytes);
   }
 
   void close(FileChannel channel, long reservedBytes) {

@@ -11,6 +11,7 @@ import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.proxy.ProxyRole;
+import io.polarj.server.role.FileShare;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
 import java.nio.file.Path;
@@ -132,6 +133,9 @@ public final class RoleCommand implements Callable<Integer> {
         spec instanceof RoleSpec.Node && settings.switchDaemon() && cluster.instance().isDefault()
             ? Networks.throughDaemon(cluster, settings, settings.switchSocket(data.ofAnyInstance()))
             : Networks.separate(cluster, settings);
+    if (!(spec instanceof RoleSpec.Node)) {
+      var _ = FileShare.imposeCommonSpace(data.ofAnyInstance(), cluster); // until the process ends
+    }
     Role role = spec.start(RoleContext.alone(data.ofAnyInstance(), cluster, settings, networks));
     Runtime.getRuntime().addShutdownHook(new Thread(role::close, "stop"));
     System.out.println("ready " + role.describe());

@@ -6,6 +6,7 @@ import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
+import io.polarj.server.role.FileShare;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientAcceptor;
@@ -56,6 +57,8 @@ public final class NodeRole implements Role {
   /** Starts the node and waits until it serves. {@code connect} attaches it to a router first. */
   private NodeRole start(Consumer<ClientAcceptor> connect) {
     try {
+      cleanup.push(
+          FileShare.imposeOnNode(environment.dataDirectory(), environment.cluster())::close);
       node = DatabaseNode.create(environment);
       cleanup.push(node::close);
       connect.accept(node);

@@ -53,6 +53,7 @@ public final class ChunkServerRole implements Role {
   private final boolean ownsLoop;
   private final Network network;
   private final ChunkServerConfig config;
+  private final HeadroomFile headroom;
 
   /** Whether the other copies of its chunks keep running when this host stops. */
   private final boolean hasSuccessors;
@@ -67,7 +68,9 @@ public final class ChunkServerRole implements Role {
       boolean ownsLoop,
       Network network,
       ChunkServerConfig config,
+      HeadroomFile headroom,
       boolean hasSuccessors) {
+    this.headroom = headroom;
     this.hasSuccessors = hasSuccessors;
     this.loop = loop;
     this.ownsLoop = ownsLoop;
@@ -156,10 +159,15 @@ public final class ChunkServerRole implements Role {
               builder.quiesceMillis =
                   Math.toIntExact(settings.get(RaftKeys.RAFT_QUIESCE).toMillis());
             });
+    Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
     ChunkServerRole role =
         new ChunkServerRole(
-            loop, shared == null, network, config, !cluster.hosts().otherAddresses().isEmpty());
-    Path file = diskFile(cluster.diskDirectory(dataDirectory, node), node);
+            loop,
+            shared == null,
+            network,
+            config,
+            new HeadroomFile(file),
+            !cluster.hosts().otherAddresses().isEmpty());
     KnownDisks known = new KnownDisks(dataDirectory, cluster);
     Runnable open =
         () -> {
@@ -232,6 +240,7 @@ public final class ChunkServerRole implements Role {
     CompletableFuture<IOException> started = new CompletableFuture<>();
     loop.execute(() -> {
       try {
+        server.onHeadroom(headroom::publish);
         server.start((value, error) -> started.complete(error));
       } catch (RuntimeException e) {
         started.completeExceptionally(e);
@@ -415,6 +424,7 @@ public final class ChunkServerRole implements Role {
     }
     prepareStop();
     stop(0);
+    headroom.close();
     if (ownsLoop) {
       loop.close();
     }

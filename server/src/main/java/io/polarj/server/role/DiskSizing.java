@@ -44,7 +44,11 @@ final class DiskSizing {
 
   /** Identifies the file system on which the node's disk is, or will be created. */
   private static Object fileSystem(Path data, ClusterIdentity cluster, int node) {
-    Path path = KnownDisks.diskFile(cluster.diskDirectory(data, node), node).toAbsolutePath();
+    return fileSystem(KnownDisks.diskFile(cluster.diskDirectory(data, node), node));
+  }
+
+  static Object fileSystem(Path place) {
+    Path path = place.toAbsolutePath();
     while (!Files.exists(path)) {
       path = path.getParent();
     }

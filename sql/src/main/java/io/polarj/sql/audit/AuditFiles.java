@@ -1,5 +1,6 @@
 package io.polarj.sql.audit;
 
+import io.polarj.platform.disk.LocalSpace;
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
 import java.io.SyncFailedException;
@@ -70,6 +71,7 @@ public final class AuditFiles implements AuditSink {
       if (position >= maxBytes / FILES) {
         return false;
       }
+      LocalSpace.claim(directory, lines.length, LocalSpace.Use.RECORDS);
       ByteBuffer rest = ByteBuffer.wrap(lines);
       while (rest.hasRemaining()) {
         file.write(rest, position + rest.position());
@@ -99,7 +101,7 @@ public final class AuditFiles implements AuditSink {
     for (long each : newestFirst()) {
       bytes += Files.size(path(each));
       if (bytes > maxBytes && each < number) {
-        Files.deleteIfExists(path(each));
+        LocalSpace.delete(path(each));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm.cold;
 
 import io.polarj.engine.lsm.block.LsmSizes;
+import io.polarj.platform.disk.LocalSpace;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ final class DiskCache implements AutoCloseable {
   private RandomAccessFile file;
 
   private volatile long bytes;
+  private long claimedBytes;
   private boolean failing;
   private boolean closed;
 
@@ -75,6 +77,10 @@ final class DiskCache implements AutoCloseable {
     }
     try {
       open().seek(offset);
+      if (offset >= claimedBytes) {
+        LocalSpace.claim(directory, SLOT_BYTES, LocalSpace.Use.BULK);
+        claimedBytes += SLOT_BYTES;
+      }
       file.write(content);
       slots.put(name, new Slot(offset, content.length));
       bytes += content.length;
@@ -111,6 +117,8 @@ final class DiskCache implements AutoCloseable {
   private void clear() {
     slots.clear();
     bytes = 0;
+    LocalSpace.release(directory, claimedBytes);
+    claimedBytes = 0;
     try (RandomAccessFile _ = file) {
       file = null;
     } catch (IOException e) {

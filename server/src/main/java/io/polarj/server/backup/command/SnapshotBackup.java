@@ -20,6 +20,7 @@ import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
+import io.polarj.server.role.FileShare;
 import io.polarj.server.role.Networks;
 import io.polarj.server.role.SnapshotStorage;
 import java.io.IOException;
@@ -42,7 +43,8 @@ public final class SnapshotBackup {
       throws IOException {
     ClusterIdentity cluster = RemoteCtrl.running(data);
     Settings settings = Settings.read(data);
-    try (SnapshotOwner owner = new SnapshotOwner(data, cluster.hosts().self().name());
+    try (var _ = FileShare.imposeCommonSpace(data, cluster);
+        SnapshotOwner owner = new SnapshotOwner(data, cluster.hosts().self().name());
         VolumeAdmin admin = new VolumeAdmin(data)) {
       String label = owner.label(labelPrefix(repository));
       Thread onInterrupt = new Thread(() -> deleteSnapshot(data, label), "backup-cleanup");

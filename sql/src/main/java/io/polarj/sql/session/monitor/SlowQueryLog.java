@@ -1,5 +1,6 @@
 package io.polarj.sql.session.monitor;
 
+import io.polarj.platform.disk.LocalSpace;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.sql.audit.Secrets;
 import io.polarj.sql.lex.Identifiers;
@@ -46,13 +47,17 @@ public final class SlowQueryLog {
   public synchronized void append(Path file, Entry entry) {
     try {
       if (Files.isRegularFile(file) && Files.size(file) >= maxBytes) {
-        PrivateFiles.rename(file, file.resolveSibling(file.getFileName() + ".1"));
+        Path older = file.resolveSibling(file.getFileName() + ".1");
+        LocalSpace.delete(older);
+        PrivateFiles.rename(file, older);
       }
       if (Files.notExists(file)) {
         PrivateFiles.createDirectories(file.toAbsolutePath().getParent());
         Files.createFile(file, PrivateFiles.FILE_MODE);
       }
-      Files.write(file, format(entry).getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
+      byte[] text = format(entry).getBytes(StandardCharsets.UTF_8);
+      LocalSpace.claim(file.toAbsolutePath().getParent(), text.length, LocalSpace.Use.BULK);
+      Files.write(file, text, StandardOpenOption.APPEND);
       failing = false;
     } catch (IOException e) {
       if (!failing) {
