@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.SocketAddress;
 import java.util.Iterator;
 import java.util.concurrent.RejectedExecutionException;
@@ -135,8 +136,12 @@ final class TcpCallerLink implements Link {
   private void attempted(ChannelFuture attempt) {
     connecting = false;
     if (!attempt.isSuccess()) {
+      // Epoll reports a missing route without a message.
       // The name of an abstract socket begins with NUL, which tools print as @.
-      failed(String.valueOf(attempt.cause().getMessage()).replace('\0', '@'));
+      failed(
+          attempt.cause() instanceof NoRouteToHostException
+              ? "No route to host"
+              : String.valueOf(attempt.cause().getMessage()).replace('\0', '@'));
       return;
     }
     Channel connected = attempt.channel();
