@@ -52,6 +52,13 @@ final class InstanceSteps {
               "cold prune --instance",
               "cold init --instance"));
 
+  /** Leaves an instance and a branch, one of them asleep. Drawn steps rarely get that far. */
+  static final List<Step> OPENING =
+      List.of(
+          Step.of(ALWAYS, 1, InstanceSteps::create, CREATE),
+          Step.of(ALWAYS, 1, InstanceSteps::createBranch, "branch create --port"),
+          Step.of(ALWAYS, 1, InstanceSteps::sleep, "instance set --set"));
+
   private InstanceSteps() {}
 
   private static int port(Site site, String instance) {
@@ -166,6 +173,7 @@ final class InstanceSteps {
         () ->
             site.instances().stream()
                 .anyMatch(it -> it.id() == instance.id() && it.state() == InstanceState.SLEEPING));
+    call.note("fell asleep", 1);
     if (estate.oneIn(2)) {
       assertThat(
               call.then("ctl volume delete --yes --force")

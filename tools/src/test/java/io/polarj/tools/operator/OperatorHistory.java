@@ -6,6 +6,7 @@ import static io.polarj.tools.operator.Step.Theme.NODES;
 import static io.polarj.tools.operator.Step.Theme.STANDBYS;
 import static io.polarj.tools.operator.Step.Theme.STORAGE;
 import static io.polarj.tools.operator.Step.Theme.VOLUMES;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.tools.operator.Step.Theme;
 import java.io.IOException;
@@ -42,8 +43,11 @@ final class OperatorHistory {
         .forEach(step -> steps.addAll(Collections.nCopies(step.weight(), step)));
   }
 
-  /** Returns the oracle's findings. */
-  static List<String> run(long seed, Path root, Estate.Lane lane, Tally tally)
+  /**
+   * Returns the oracle's findings. The {@code opening} steps must apply, and precede the drawn
+   * ones.
+   */
+  static List<String> run(long seed, List<Step> opening, Path root, Estate.Lane lane, Tally tally)
       throws IOException, SQLException, InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     Set<Theme> themes = EnumSet.of(Theme.ALWAYS);
@@ -61,14 +65,17 @@ final class OperatorHistory {
             themes.contains(BACKUPS) && random.nextInt(3) == 0);
     System.out.println(themes + " " + variant);
     try (Estate estate = new Estate(root, lane, variant, random)) {
-      new OperatorHistory(estate, tally, themes).generate();
+      new OperatorHistory(estate, tally, themes).generate(opening);
       return Oracle.findings(estate, tally);
     }
   }
 
-  private void generate() throws IOException, SQLException, InterruptedException {
+  private void generate(List<Step> opening) throws IOException, SQLException, InterruptedException {
     Site first = estate.found();
     Statements.on(estate, new Call("sql", tally), first, first.database).create("t", true);
+    for (Step step : opening) {
+      assertThat(attempt(step)).as("%s applies", step.forms()).isTrue();
+    }
     for (int left = MIN_STEPS + estate.below(MAX_STEPS - MIN_STEPS + 1); left > 0; ) {
       if (attempt(estate.any(steps))) {
         left--;

@@ -31,9 +31,12 @@ import org.junit.jupiter.api.Test;
 final class OperatorHistoryTest {
   private static final int CAMPAIGN = 500;
 
+  /** Among this many consecutive seeds, one begins with several instances. */
+  private static final int SLICE = 6;
+
   private final long first = Long.getLong("polarj.seed", 1);
   private final int seeds =
-      Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? CAMPAIGN : 6);
+      Integer.getInteger("polarj.seeds", Boolean.getBoolean("polarj.campaign") ? CAMPAIGN : SLICE);
   private final AtomicLong next = new AtomicLong(first);
   private final Tally tally = new Tally();
   private final Map<Long, String> failures = new ConcurrentSkipListMap<>();
@@ -60,6 +63,9 @@ final class OperatorHistoryTest {
     }
     System.out.println(tally);
     assertThat(failures).as("the failures by seed").isEmpty();
+    if (seeds >= SLICE) {
+      assertThat(tally.accepted).containsKeys("instance create", "(fell asleep)");
+    }
     if (seeds >= CAMPAIGN) {
       assertThat(Step.all().stream().flatMap(step -> step.forms().stream()).flatMap(Step::features))
           .as("the commands, options and routes that the steps declare")
@@ -72,7 +78,8 @@ final class OperatorHistoryTest {
     ByteArrayOutputStream transcript = transcripts.begin();
 
     try {
-      assertThat(OperatorHistory.run(seed, root, lane, tally))
+      List<Step> opening = seed % SLICE == 0 ? InstanceSteps.OPENING : List.of();
+      assertThat(OperatorHistory.run(seed, opening, root, lane, tally))
           .as("the oracle's findings")
           .isEmpty();
     } catch (IOException
