@@ -133,7 +133,10 @@ public final class CheckCommand implements Callable<Integer> {
         ThreadLoop loop = ThreadLoop.start("check");
         VolumeCheck files = new VolumeCheck(cluster, networks, loop)) {
       String name = clone.create();
-      System.out.println("checking a snapshot of the running database, in volume " + name);
+      System.out.printf(
+          "checking a snapshot of %s, in volume %s%n",
+          cluster.instance().isDefault() ? "the running database" : "instance " + cluster.volume(),
+          name);
       int wrong = print(files.offline(name, false, false).findings());
       wrong +=
           print(

@@ -3,6 +3,8 @@ package io.polarj.server.check;
 import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.server.admin.SnapshotOwner;
 import io.polarj.server.admin.VolumeAdmin;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,9 +21,11 @@ final class TemporaryClone implements AutoCloseable {
   private final VolumeAdmin admin;
   private final SnapshotOwner owner;
   private final String label;
+  private final Instance instance;
   private final Thread onInterrupt = new Thread(this::deleteOwn, "check-cleanup");
 
   TemporaryClone(Path data, String host) throws IOException {
+    instance = ClusterIdentity.require(data).instance();
     admin = new VolumeAdmin(data);
     owner = new SnapshotOwner(data, host);
     label = owner.label(LABEL);
@@ -41,8 +45,9 @@ final class TemporaryClone implements AutoCloseable {
     return volume;
   }
 
-  private static String prefix(int snapshot) {
-    return "check-" + snapshot;
+  /** Each volume numbers its own snapshots, and instances can be checked concurrently. */
+  private String prefix(int snapshot) {
+    return "check-" + snapshot + (instance.isDefault() ? "" : "-" + instance.tag());
   }
 
   private synchronized void delete(Predicate<String> labels) {
