@@ -17,6 +17,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.RoleHosting;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.command.RemoteCtrl;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.standby.SiteClient;
@@ -150,6 +151,9 @@ final class InstanceClusterTest {
       aDeletedInstanceReturnsUntilItIsPurged();
       assertThat(bystander.run(MARKER)).isEqualTo("db");
     }
+    assertThatThrownBy(() ->
+            new ClusterStart(data, 0, spec("shop").primaryPort() - 1, false).run(_ -> {}).close())
+        .hasMessageContaining("belongs to instance shop");
   }
 
   private void mistakesAreRefused() throws IOException {
@@ -162,7 +166,7 @@ final class InstanceClusterTest {
     refused("instance create x --set max.connections=many", "must be");
     refused("instance create x --set volume.size=1T", "refused by the storage");
     refused("sql --instance x -e DO(1)", "no complete instance");
-    refused("instance set copy --set cold.target=/elsewhere", "of its parent");
+    refused("instance set copy --set cold.target=/elsewhere", "oldest relative, shop");
     refused("instance delete db", "default instance");
     refused("instance delete shop", "protected");
     run("instance set shop --no-protect");
@@ -345,6 +349,43 @@ final class InstanceClusterTest {
       assertThat(sql("earlier", MARKER)).isEqualTo("archived");
       assertThat(run("check --instance earlier")).contains("all is well");
       assertThat(sql("db", MARKER)).isEqualTo("db");
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void aCloneKeepsTheColdStoreOfItsPurgedParent() throws Exception {
+    String store = " --set cold.target=" + root.resolve("cold");
+    try (Cluster _ = start(RoleHosting.THREADS)) {
+      run("instance create blue");
+      run("instance create green --from blue");
+      refused("instance set green" + store, "oldest relative, blue");
+      run("instance set blue" + store);
+      run("instance set green" + store);
+      mark("green");
+      sql(
+          "green",
+          "ALTER TABLE app.marker ENGINE=XENGINE COLD_STORAGE=1; OPTIMIZE TABLE app.marker");
+      refused("cold prune --instance green", "cold store of blue");
+      InstanceRecord blue = awaitState("blue", InstanceState.RUNNING);
+      run("ctl volume detach green");
+      run("instance delete blue --purge");
+      refused("cold forget --cluster " + Instance.of(blue).tag(), "green still uses");
+
+      run("instance create child --from green");
+      assertThat(spec("child").firstPort()).isNotEqualTo(blue.spec().firstPort());
+      refused("cold prune --instance child", "cold store of green");
+      sql("green", "UPDATE app.marker SET id = 2; OPTIMIZE TABLE app.marker");
+      run("cold prune");
+      LongWait.until(
+          "an unused object", () -> run("cold prune --instance green").contains("child"));
+      assertThat(run("check --instance child")).contains("all is well");
+      run("instance delete child --purge");
+      LongWait.until("a prune", () -> !run("cold prune --instance green").contains("deleted 0"));
+      assertThat(run("check --instance green")).contains("all is well");
+      run("instance stop green");
+      run("instance start green");
+      assertThat(sql("green", MARKER)).isEqualTo("green");
     }
   }
 

@@ -122,6 +122,7 @@ final class InstanceHostsTest {
     create("pair", "--hosts h1,h2", "pair");
     create("lone", "--replicas 0", "first");
     assertThat(spec("lone").hosts()).containsExactly("h3");
+    aHostHasJoinedOnceItsNodesHaveStartedOrFailed();
     run(3, "switchover --instance pair");
     assertEveryPortShows("pair", "pair");
 
@@ -129,6 +130,11 @@ final class InstanceHostsTest {
     LongWait.until("another host", () -> !spec("lone").hosts().contains("h3"));
     assertThat(sql(2, spec("lone").primaryPort(), "SHOW DATABASES LIKE 'marker%'"))
         .isEqualTo("marker_first");
+    assertThat(Tool.run("instance", "set", "lone", "--hosts=h2,h3", "--data=" + data(2)).err())
+        .contains("h3 is down");
+    assertThat(Tool.run("instance", "list", "--data=" + data(2)).out())
+        .containsOnlyOnce("not yet ready")
+        .contains("not yet ready on h3");
     run(2, "instance set lone --hosts h2");
     assertEveryPortShows("lone", "first");
     run(1, "instance delete lone --purge");
@@ -161,5 +167,32 @@ final class InstanceHostsTest {
     }
     run(3, "instance delete lone");
     run(3, "instance delete pair");
+    run(1, "ctl decommission 101");
+    assertThat(Tool.run("instance", "create", "wide", "--replicas=2", "--data=" + data(1)).err())
+        .contains("and finds 2");
+  }
+
+  private void aHostHasJoinedOnceItsNodesHaveStartedOrFailed() {
+    run(1, "host wait --local");
+    // This is the state of a host whose instance has yet to start.
+    new InstanceDirectory(data(1), "pair").announce(Optional.empty());
+    LongWait.until(
+        "the probe names it",
+        () ->
+            Tool.run("host", "wait", "--local", "--timeout=0", "--data=" + data(1))
+                .err()
+                .contains("instance pair is starting"));
+    // Only h1 knows that this directory has its data.
+    assertThat(
+            Tool.run(
+                    "instance",
+                    "set",
+                    "pair",
+                    "--set=secure.file.priv=" + data(1),
+                    "--data=" + data(2))
+                .err())
+        .contains("failed on h1", "overlaps");
+    run(1, "host wait --local");
+    run(2, "instance set pair --unset secure.file.priv");
   }
 }

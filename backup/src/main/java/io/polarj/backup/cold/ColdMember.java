@@ -160,7 +160,7 @@ public final class ColdMember implements ColdStore {
     return target;
   }
 
-  ColdUsers.Cluster cluster() {
+  public ColdUsers.Cluster cluster() {
     return cluster;
   }
 

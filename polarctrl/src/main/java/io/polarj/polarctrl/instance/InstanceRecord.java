@@ -87,10 +87,22 @@ public record InstanceRecord(
     return outcome != null && outcome.generation == generation;
   }
 
+  /** The hosts that have yet to run its nodes as the current generation demands. */
+  public List<String> awaitedHosts() {
+    return spec.hosts().stream()
+        .filter(host -> state == InstanceState.RUNNING && !answeredBy(host))
+        .toList();
+  }
+
+  public boolean failedOn(String host) {
+    Outcome outcome = outcomes.get(host);
+    return outcome != null && outcome.generation == generation && !outcome.problem.isEmpty();
+  }
+
   /** What keeps the current generation from taking effect. */
   public List<String> problems() {
     return outcomes.entrySet().stream()
-        .filter(each -> answeredBy(each.getKey()) && !each.getValue().problem.isEmpty())
+        .filter(each -> failedOn(each.getKey()))
         .map(each -> each.getKey() + ": " + each.getValue().problem)
         .toList();
   }

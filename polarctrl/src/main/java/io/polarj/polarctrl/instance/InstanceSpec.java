@@ -66,6 +66,10 @@ public record InstanceSpec(
     return hasBlock() && port >= firstPort && port < firstPort + PORTS;
   }
 
+  public boolean hasPort(int port) {
+    return port == ownPort || inBlock(port);
+  }
+
   public boolean sharesPortWith(InstanceSpec other) {
     return inBlock(other.firstPort)
         || other.inBlock(firstPort)

@@ -8,6 +8,7 @@ import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.server.config.BackupKeys;
+import io.polarj.server.config.Setting;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Opens backup targets with the settings {@code backup.*}. */
@@ -31,8 +33,12 @@ public final class BackupTargets {
 
   /** The locations of {@code backup.target} and {@code backup.archive}, where set. */
   public static List<String> configuredLocations(Settings settings) {
+    return locations(settings::get);
+  }
+
+  static List<String> locations(Function<Setting<String>, String> values) {
     return Stream.of(BackupKeys.BACKUP_TARGET, BackupKeys.BACKUP_ARCHIVE)
-        .map(settings::get)
+        .map(values)
         .filter(target -> !target.isEmpty())
         .map(ObjectStore::locationOf)
         .toList();

@@ -2,11 +2,15 @@ package io.polarj.server.backup;
 
 import io.polarj.backup.archive.ClusterRecord;
 import io.polarj.backup.repository.Repository;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.InstanceDirectory;
+import io.polarj.server.config.InstanceSettings;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,26 +28,38 @@ public final class TargetUsers {
 
   /** The same for an instance whose directory need not exist yet. */
   public static void requireExclusive(Path pool, Path data, String location) {
-    for (Path other : InstanceDirectory.databases(pool)) {
-      if (!other.equals(data) && uses(other, location)) {
-        throw new StartException(
-            "%s is a backup target of instance %s; give each instance its own, and select one with --instance"
-                .formatted(location, ClusterIdentity.require(other).volume()));
-      }
-    }
+    users(pool, location)
+        .forEach((name, other) -> {
+          if (!other.equals(data)) {
+            throw new StartException(
+                "%s is a backup target of instance %s; give each instance its own, and select one with --instance"
+                    .formatted(location, name));
+          }
+        });
   }
 
   /** This host's record of what has been written to the target. */
   public static ClusterRecord recordOf(Path pool, String location) {
-    return new ClusterRecord(
-        InstanceDirectory.databases(pool).stream()
-            .filter(data -> uses(data, location))
-            .findFirst()
-            .orElse(pool));
+    return new ClusterRecord(users(pool, location).values().stream().findFirst().orElse(pool));
   }
 
-  private static boolean uses(Path data, String location) {
-    return new ClusterRecord(data).mentions(location)
-        || BackupTargets.configuredLocations(Settings.read(data)).contains(location);
+  /**
+   * Their directories by name. An instance with invalid settings must not stop another's backup.
+   */
+  private static Map<String, Path> users(Path pool, String location) {
+    Map<String, Path> users = new LinkedHashMap<>();
+    if (new ClusterRecord(pool).mentions(location)
+        || BackupTargets.configuredLocations(Settings.read(pool)).contains(location)) {
+      users.put(ClusterIdentity.VOLUME, pool);
+    }
+    for (InstanceRecord record : InstanceDirectory.readableRecords(pool)) {
+      Path data = new InstanceDirectory(pool, record.name()).path();
+      Map<String, String> own = InstanceSettings.ownTexts(record);
+      if (new ClusterRecord(data).mentions(location)
+          || BackupTargets.locations(key -> own.getOrDefault(key.name(), "")).contains(location)) {
+        users.put(record.name(), data);
+      }
+    }
+    return users;
   }
 }

@@ -2,7 +2,13 @@ package io.polarj.server.cluster;
 
 import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.polarctrl.protocol.InstancesReply;
+import io.polarj.polarctrl.store.NodeAdmin;
+import io.polarj.polarctrl.view.NodeView;
+import io.polarj.server.admin.StorageAdmin;
+import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.Settings;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +20,24 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class HostChoice {
   private HostChoice() {}
+
+  /** The database hosts, without those whose disks are all decommissioned, as after a drain. */
+  public static List<Host> candidates(Path data, ClusterIdentity pool, Settings settings) {
+    List<Host> hosts = pool.hosts().running(Host.Role.DATABASE);
+    if (hosts.size() == 1 || !settings.adminApi()) {
+      return hosts;
+    }
+    try (StorageAdmin storage = new StorageAdmin(data)) {
+      List<Integer> drained =
+          storage.nodes().stream()
+              .filter(it -> it.admin().equals(NodeAdmin.DRAINING.name()))
+              .map(NodeView::node)
+              .toList();
+      return hosts.stream()
+          .filter(host -> host.disks().isEmpty() || !drained.containsAll(host.disks().keySet()))
+          .toList();
+    }
+  }
 
   /** Keeps the present hosts, preferring live ones. Returns too few if too few are live. */
   public static List<String> choose(

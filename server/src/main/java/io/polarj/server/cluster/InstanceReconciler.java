@@ -141,9 +141,6 @@ final class InstanceReconciler {
       }
       directory.write(record);
     }
-    if (running == null) {
-      directory.announce(Optional.empty()); // A crash leaves the address behind.
-    }
     if (RunningInstance.isWanted(record, host) && beginStart()) {
       try {
         if (running == null) {
@@ -157,12 +154,7 @@ final class InstanceReconciler {
   }
 
   private boolean holdsNamesake(InstanceRecord record) {
-    try {
-      return directory.read().filter(copy -> copy.id() != record.id()).isPresent();
-    } catch (StartException e) {
-      LOG.warn("{}; PolarCtrl's record replaces this copy", e.getMessage());
-      return false;
-    }
+    return directory.readUnlessDamaged().filter(copy -> copy.id() != record.id()).isPresent();
   }
 
   private synchronized boolean beginStart() {

@@ -21,6 +21,7 @@ import io.polarj.server.config.Host;
 import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.PortRange;
+import io.polarj.server.config.ReleasedPorts;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.security.ClusterSecurity;
@@ -235,9 +236,7 @@ public final class InstanceRecords {
             .flatMap(List::stream)
             .map(InstanceRecord::spec)
             .toList();
-    for (int first = range.first();
-        range.contains(first + InstanceSpec.PORTS - 1);
-        first += InstanceSpec.PORTS) {
+    for (int first : new ReleasedPorts(data).candidates(range, record.name())) {
       if (taken.stream().noneMatch(record.spec().withPorts(first, 0)::sharesPortWith)
           && IntStream.range(first, first + InstanceSpec.PORTS)
               .allMatch(port -> !pool.contains(port) && isFree(port))) {

@@ -6,6 +6,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.FileAccess;
 import io.polarj.server.config.Settings;
 import io.polarj.server.route.ClientRouter;
 import io.polarj.server.route.Handoff;
@@ -30,6 +31,8 @@ final class InstanceRoles implements AutoCloseable {
 
   /** Starts no role yet. The directory must hold the record. */
   InstanceRoles(InstanceHost host, Path directory, InstanceRecord record, ClientRouter router) {
+    new FileAccess(host.pool().data(), host.pool().cluster(), host.pool().settings())
+        .requireConfined(record);
     this.host = host;
     this.router = router;
     cluster = host.pool().cluster().forInstance(record);

@@ -1,9 +1,11 @@
 package io.polarj.server.cluster;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.topology.TopologyAction;
 import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.RaftKeys;
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -86,10 +87,8 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
   @Override
   public int choosePort() {
     // The clients of a stopped branch must not reach a replica of this database.
-    return ports.firstFree(
-        InstanceDirectory.records(data).stream()
-            .map(it -> it.spec().ownPort())
-            .collect(Collectors.toSet()));
+    List<InstanceRecord> records = InstanceDirectory.records(data);
+    return ports.firstFree(port -> records.stream().anyMatch(it -> it.spec().hasPort(port)));
   }
 
   @Override
@@ -102,6 +101,7 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
   @Override
   public void checkMachine(boolean created) {
     checkElection();
+    checkPortsOfInstances();
     String choose = "choose others with --port";
     if (created) {
       checkPorts(
@@ -114,6 +114,22 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
       long restoredBytes = restored.pending() ? restored.requireFits(settings.volumeBytes()) : 0;
       checkSpace(settings.newClusterBytes() + 3 * restoredBytes);
       new VolumeNeeds(settings).check();
+    }
+  }
+
+  /** The default instance starts first, so it would get their clients. A branch yields its port. */
+  private void checkPortsOfInstances() {
+    for (InstanceRecord record : InstanceDirectory.readableRecords(data)) {
+      if (Instance.of(record).isConfined()) {
+        IntStream.concat(ports.all(), proxyPort().stream())
+            .filter(record.spec()::hasPort)
+            .findFirst()
+            .ifPresent(port -> {
+              throw new ConfigurationException(
+                  "port %d belongs to instance %s; change --port, --readers or proxy.port"
+                      .formatted(port, record.name()));
+            });
+      }
     }
   }
 

@@ -10,7 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.OptionalInt;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -57,9 +57,8 @@ public record Ports(String host, int primary, int readers) {
   }
 
   /** The lowest free port above the primary's, for an added replica. */
-  int firstFree(Set<Integer> reserved) {
-    return firstFree(
-        IntStream.rangeClosed(primary + 1, primary + 99).filter(port -> !reserved.contains(port)));
+  int firstFree(IntPredicate reserved) {
+    return firstFree(IntStream.rangeClosed(primary + 1, primary + 99).filter(reserved.negate()));
   }
 
   public static boolean isFree(String host, int port) {

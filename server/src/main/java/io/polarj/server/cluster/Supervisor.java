@@ -4,6 +4,7 @@ import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.role.Role;
 import io.polarj.server.route.ClientRouter;
 import io.polarj.server.route.Handoff;
@@ -70,6 +71,8 @@ final class Supervisor implements Cluster {
   }
 
   void start(Optional<StandbySetup> standby, Optional<IntConsumer> beforeClients) {
+    // A crash leaves the addresses behind, and the instances start last.
+    InstanceDirectory.list(plan.data()).forEach(it -> it.announce(Optional.empty()));
 
     if (plan.runs(Host.Role.POLARCTRL)) {
       progress.accept("polarctrl");

@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.LoggerFactory;
 
 /**
  * A host's directory of a further instance. It holds a copy of the record, and is the data
@@ -131,6 +132,25 @@ public record InstanceDirectory(Path pool, String name) {
   /** This host's copies of the records. */
   public static List<InstanceRecord> records(Path pool) {
     return list(pool).stream().flatMap(directory -> directory.read().stream()).toList();
+  }
+
+  /** The same for the work of another instance, which a damaged copy must not stop. */
+  public static List<InstanceRecord> readableRecords(Path pool) {
+    return list(pool).stream()
+        .flatMap(directory -> directory.readUnlessDamaged().stream())
+        .toList();
+  }
+
+  /** A damaged copy is logged, and counts as missing. */
+  public Optional<InstanceRecord> readUnlessDamaged() {
+    try {
+      return read();
+    } catch (StartException e) {
+      LoggerFactory.getLogger(InstanceDirectory.class)
+          .warn(
+              "{}; a start of this host replaces the copy with PolarCtrl's record", e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** The data directories of all instances, beginning with the default one. */
@@ -263,6 +283,7 @@ public record InstanceDirectory(Path pool, String name) {
     locked(() -> {
       Directories.delete(doomed);
       if (Files.exists(path())) {
+        readUnlessDamaged().ifPresent(new ReleasedPorts(pool)::add);
         PrivateFiles.rename(path(), doomed);
         Directories.delete(doomed);
       }

@@ -95,6 +95,14 @@ public final class InstanceSettings {
     return passed;
   }
 
+  /** An instance's overrides by key. Unlike its settings, these cannot conflict with the pool's. */
+  public static Map<String, String> ownTexts(InstanceRecord record) {
+    SettingValues values = new SettingValues(merge(List.of(), record));
+    return Keys.all().stream()
+        .filter(values::isGiven)
+        .collect(Collectors.toMap(Setting::name, values::text));
+  }
+
   static List<Assignment> merge(List<Assignment> pool, InstanceRecord record) {
     return Stream.concat(
             pool.stream().filter(each -> inherits(record, SettingValues.canonical(each.key()))),

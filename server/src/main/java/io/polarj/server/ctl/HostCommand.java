@@ -60,7 +60,7 @@ public final class HostCommand {
       @Mixin DataOption data,
       @Option(
               names = "--local",
-              description = "Wait only for this host's chunks, PolarCtrl and database node.")
+              description = "Wait only for this host's chunks, PolarCtrl and database nodes.")
           boolean local,
       @Option(
               names = "--timeout",
@@ -78,7 +78,10 @@ public final class HostCommand {
         LocalHealth health = new LocalHealth(cluster.hosts().self());
         NodeRemoval removal = new NodeRemoval(data.path());
         waitFor(
-            () -> health.problem(storage, topology.view(), removal.isRecorded()),
+            () -> {
+              String problem = health.problem(storage, topology.view(), removal.isRecorded());
+              return problem.isEmpty() ? instances.localProblem() : problem;
+            },
             STABLE_POLLS,
             seconds);
         out().println("this host has joined the cluster");

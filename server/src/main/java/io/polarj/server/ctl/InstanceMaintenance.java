@@ -10,7 +10,6 @@ import io.polarj.server.cluster.HostChoice;
 import io.polarj.server.cluster.InstanceRecords;
 import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.ClusterIdentity;
-import io.polarj.server.config.Host;
 import io.polarj.server.config.Instance;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
@@ -47,7 +46,7 @@ public final class InstanceMaintenance implements AutoCloseable {
 
   /** Only a copy of a record proves that PolarCtrl's release understands the request. */
   private List<InstanceRecord> all() {
-    return InstanceDirectory.records(data).stream().allMatch(InstanceRecord::isLocal)
+    return InstanceDirectory.readableRecords(data).stream().allMatch(InstanceRecord::isLocal)
         ? List.of()
         : records.read().records();
   }
@@ -60,6 +59,28 @@ public final class InstanceMaintenance implements AutoCloseable {
           .map(this::problem)
           .filter(it -> !it.isEmpty())
           .findFirst()
+          .orElse("");
+    } catch (StartException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /**
+   * Names an instance whose node on this host is still starting, or returns an empty string. The
+   * next host of a rolling restart may have its only other node. A failed start ends the wait,
+   * because one instance must not keep the host from the clients of the others.
+   */
+  String localProblem() {
+    String host = pool.hosts().self().name();
+    try {
+      return all().stream()
+          .filter(it ->
+              it.state() == InstanceState.RUNNING
+                  && it.spec().replicas() > 0
+                  && it.spec().hosts().contains(host))
+          .filter(it -> !it.failedOn(host) && !new InstanceDirectory(data, it.name()).serving())
+          .findFirst()
+          .map(it -> "instance " + it.name() + " is starting on this host")
           .orElse("");
     } catch (StartException e) {
       return String.valueOf(e.getMessage());
@@ -125,7 +146,7 @@ public final class InstanceMaintenance implements AutoCloseable {
           HostChoice.choose(
               record.spec().hosts().size(),
               record.spec().hosts().stream().filter(it -> !it.equals(host)).toList(),
-              pool.hosts().running(Host.Role.DATABASE).stream()
+              HostChoice.candidates(data, pool, settings).stream()
                   .filter(it -> !it.name().equals(host))
                   .toList(),
               records.read());

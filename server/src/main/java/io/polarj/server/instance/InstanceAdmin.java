@@ -11,6 +11,7 @@ import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.FileAccess;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.PortRange;
 import io.polarj.server.config.Settings;
@@ -139,7 +140,7 @@ final class InstanceAdmin implements AutoCloseable {
   /** Refuses settings with which the instance could not start, or would harm another. */
   Settings checkedSettings(InstanceRecord record) {
     Settings own = settings.forInstance(record);
-    FileAccess.requireSeparate(data, record, own);
+    new FileAccess(data, cluster, settings).requireSeparate(record);
     cluster.hosts().reportReplicas(own.get(ClientKeys.PROXY_REPORT_REPLICAS));
     for (String location : BackupTargets.configuredLocations(own)) {
       TargetUsers.requireExclusive(data, directory(record.name()).path(), location);

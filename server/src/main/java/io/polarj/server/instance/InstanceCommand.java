@@ -5,6 +5,7 @@ import io.polarj.polarctrl.instance.InstanceSpec;
 import io.polarj.polarctrl.instance.InstanceState;
 import io.polarj.polarctrl.view.InstanceView;
 import io.polarj.server.admin.CtlClient;
+import io.polarj.server.backup.ColdFamily;
 import io.polarj.server.backup.command.RestoreOptions;
 import io.polarj.server.command.DataOption;
 import io.polarj.server.config.BackupKeys;
@@ -126,21 +127,24 @@ public final class InstanceCommand {
                 .record()
                 .map(it -> InstanceSettings.passedOn(it.spec().settings()))
                 .orElse(Map.of()));
-    InstanceSpec spec = options.applyTo(inherited, admin);
-    requireSameFixedSettings(inherited, spec, true);
-    return new InstanceCreation(admin).cloneOf(parent, name, spec);
+    InstanceCreation creation = new InstanceCreation(admin);
+    InstanceRecord record = creation.onSnapshotOf(parent, name, options.applyTo(inherited, admin));
+    requireSameFixedSettings(admin, inherited, record);
+    return creation.create(record, InstanceCreation.CLONE);
   }
 
-  private static void requireSameFixedSettings(InstanceSpec old, InstanceSpec next, boolean clone) {
+  private static void requireSameFixedSettings(
+      InstanceAdmin admin, InstanceSpec old, InstanceRecord next) {
     Predicate<Setting<?>> changes =
-        key -> !Objects.equals(old.settings().get(key.name()), next.settings().get(key.name()));
+        key ->
+            !Objects.equals(old.settings().get(key.name()), next.spec().settings().get(key.name()));
     if (changes.test(VolumeKeys.VOLUME_SIZE) || changes.test(DatabaseKeys.REDO_FILE_SIZE)) {
       throw new StartException(
           "volume.size and redo.file.size apply only to a new, empty volume; for more space, set volume.size.max");
     }
-    if (clone && changes.test(BackupKeys.COLD_TARGET)) {
-      throw new StartException(
-          "a clone keeps the cold.target of its parent; for another store, restore a backup with --include-cold");
+    if (next.origin().isClone() && changes.test(BackupKeys.COLD_TARGET)) {
+      ColdFamily.of(admin.data(), next.origin().family())
+          .requireCommonStore(next.name(), admin.settings().forInstance(next));
     }
   }
 
@@ -163,31 +167,37 @@ public final class InstanceCommand {
   void list(
       @Mixin DataOption data,
       @Option(names = "--json", description = "Print a JSON array.") boolean json) {
-    List<InstanceView> views =
-        InstanceAdmin.list(data.path()).stream().map(InstanceView::of).toList();
-    if (!DataDirectory.inUse(data.path())) {
+    List<InstanceRecord> records = InstanceAdmin.list(data.path());
+    boolean running = DataDirectory.inUse(data.path());
+    if (!running) {
       System.err.println("warning: this host is stopped, and shows the states that it last knew");
     }
     if (json) {
-      System.out.println(CtlClient.JSON.valueToTree(views).toPrettyString());
+      System.out.println(
+          CtlClient.JSON
+              .valueToTree(records.stream().map(InstanceView::of).toList())
+              .toPrettyString());
       return;
     }
     TextTable table =
         new TextTable("INSTANCE", "STATE", "PORT", "REPLICAS", "HOSTS", "FROM", "NOTES");
-    views.forEach(it ->
-        table.row(
-            it.name(),
-            it.state(),
-            it.port(),
-            it.replicas(),
-            String.join(",", it.hosts()),
-            it.parent(),
-            notes(it)));
+    for (InstanceRecord record : records) {
+      InstanceView it = InstanceView.of(record);
+      table.row(
+          it.name(),
+          it.state(),
+          it.port(),
+          it.replicas(),
+          String.join(",", it.hosts()),
+          it.parent(),
+          notes(it, running ? record.awaitedHosts() : List.of()));
+    }
     System.out.print(table);
   }
 
-  private static String notes(InstanceView view) {
+  private static String notes(InstanceView view, List<String> awaitedHosts) {
     List<String> notes = new ArrayList<>(view.problems());
+    awaitedHosts.forEach(host -> notes.add("not yet ready on " + host));
     if (view.keptMinutes() > 0) {
       notes.add("purged in " + Math.ceilDiv(view.keptMinutes(), 60) + " h");
     }
@@ -226,7 +236,7 @@ public final class InstanceCommand {
                 now.next(
                     now.state().isStarted() ? InstanceState.RUNNING : now.state(),
                     options.applyTo(now.spec().withSettings(kept), admin));
-            requireSameFixedSettings(now.spec(), next.spec(), now.origin().isClone());
+            requireSameFixedSettings(admin, now.spec(), next);
             admin
                 .checkedSettings(next)
                 .warnings()

@@ -74,15 +74,17 @@ record InstanceCreation(InstanceAdmin admin) {
   }
 
   InstanceRecord cloneOf(Instance parent, String name, InstanceSpec spec) {
+    return create(onSnapshotOf(parent, name, spec), CLONE);
+  }
+
+  InstanceRecord onSnapshotOf(Instance parent, String name, InstanceSpec spec) {
     long volume =
         parent
             .record()
             .map(InstanceRecord::volume)
             .orElseGet(() -> admin.records().volumeId(parent.name()));
-    return create(
-        InstanceRecord.of(
-            name, newId(), InstanceOrigin.cloneOf(parent.name(), volume, parent.family()), spec),
-        CLONE);
+    return InstanceRecord.of(
+        name, newId(), InstanceOrigin.cloneOf(parent.name(), volume, parent.family()), spec);
   }
 
   /** Returns once the instance serves. */

@@ -93,7 +93,10 @@ final class SpecOptions {
   }
 
   private static List<String> chosenHosts(int needed, List<String> present, InstanceAdmin admin) {
-    List<Host> candidates = admin.cluster().hosts().running(Host.Role.DATABASE);
+    List<Host> candidates =
+        present.size() >= needed
+            ? List.of()
+            : HostChoice.candidates(admin.data(), admin.cluster(), admin.settings());
     List<String> chosen = new ArrayList<>();
     if (!InstanceAdmin.within(
         InstanceAdmin.REPORT_LIMIT,

@@ -9,10 +9,12 @@ import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.store.ObjectStore;
 import io.polarj.engine.error.EngineException;
 import io.polarj.server.backup.BackupTargets;
+import io.polarj.server.backup.ColdFamily;
 import io.polarj.server.command.DatabaseOption;
 import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.standby.SiteClient;
@@ -85,6 +87,10 @@ public final class ColdCommand {
         data.path(),
         (member, settings, _) -> {
           if (forgotten.cluster != null) {
+            if (!forgotten.cluster.equals(member.cluster().id())) {
+              ColdFamily.requireGone(
+                  InstanceDirectory.poolOf(data.path()), forgotten.cluster, settings);
+            }
             admin(member, settings).forgetCluster(forgotten.cluster);
             System.out.println(
                 "forgot cluster " + forgotten.cluster + "; this cluster now protects its backups");
@@ -118,10 +124,8 @@ public final class ColdCommand {
   private static void run(Path data, Action action) {
     ClusterIdentity identity = RemoteCtrl.running(data);
     if (identity.instance().isClone()) {
-      throw new StartException(
-          "instance "
-              + identity.volume()
-              + " shares the cold store of its first ancestor; run the command for that instance");
+      ColdFamily.of(InstanceDirectory.poolOf(data), identity.instance().family())
+          .requireOldest(identity.volume());
     }
     Settings settings = Settings.read(data);
     try (ColdTarget target =
