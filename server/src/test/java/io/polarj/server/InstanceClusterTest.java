@@ -73,7 +73,7 @@ final class InstanceClusterTest {
 
   private void refused(String line, String reason) {
     Tool result = tool(line);
-    assertThat(result.err()).as(line).contains(reason);
+    assertThat(result.err()).as(line).contains(reason).doesNotContain("INVALID");
     assertThat(result.code()).isNotZero();
   }
 
@@ -161,6 +161,7 @@ final class InstanceClusterTest {
     refused("instance create notes", "move it away");
     Files.delete(foreign);
     refused("instance create shop", "already exists");
+    refused("instance create x --port " + spec("shop").readPort(), "instance shop has it");
     refused("instance create x --from nothing", "no instance nothing");
     refused("instance create x --set chunkservers=5", "whole pool");
     refused("instance create x --set max.connections=many", "must be");

@@ -260,6 +260,12 @@ public final class InstanceRecords {
   }
 
   private static StartException refused(IOException e) {
-    return new StartException(e.getMessage(), e);
+    return new StartException(
+        e instanceof CtrlException refusal
+                && (refusal.status() == CtrlStatus.INVALID
+                    || refusal.status() == CtrlStatus.ALREADY_EXISTS)
+            ? refusal.reason()
+            : e.getMessage(),
+        e);
   }
 }

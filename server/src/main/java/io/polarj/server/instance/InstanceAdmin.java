@@ -153,7 +153,14 @@ final class InstanceAdmin implements AutoCloseable {
     if (port < 1 || port > PortRange.MAX_PORT) {
       throw new StartException("--port " + port + " is not in 1.." + PortRange.MAX_PORT);
     }
-    Ports.checkFree(settings.get(ClientKeys.MYSQL_HOST), port, "choose another one with --port");
+    String owner =
+        InstanceDirectory.readableRecords(data).stream()
+            .filter(it -> it.spec().hasPort(port))
+            .findFirst()
+            .map(it -> "instance " + it.name() + " has it, so ")
+            .orElse("");
+    Ports.checkFree(
+        settings.get(ClientKeys.MYSQL_HOST), port, owner + "choose another one with --port");
   }
 
   /** Only the creating command may change an instance that has no database yet. */
