@@ -1,4 +1,5 @@
 # Prometheus alert rules for one PolarJ cluster: the states that need a person.
+# The label "database" names an instance other than db. A sleeping one has no series of nodes.
 # See docs/operators/MONITORING.md.
 groups:
   - name: polarj
@@ -18,15 +19,23 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No node takes writes"
-          description: "Run polarj status for the cause."
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}No node takes writes"
+          description: "Run polarj status{{ with $labels.database }} --instance {{ . }}{{ end }} for the cause."
+
+      - alert: PolarJInstanceFailing
+        expr: polarj_db_instance_failing == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.database }}: The instance takes no writes, or a host cannot run it"
+          description: "Run polarj instance list for the cause."
 
       - alert: PolarJNodeDown
         expr: polarj_db_up == 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Node {{ $labels.node }} does not answer"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}Node {{ $labels.node }} does not answer"
           description: "Check its host and its log. The cluster may have no node left to fail over to."
 
       - alert: PolarJReplicaLagging
@@ -34,7 +43,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Replica {{ $labels.node }} is more than 10 s behind"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}Replica {{ $labels.node }} is more than 10 s behind"
           description: "Check its CPU and its connection to the primary."
 
       - alert: PolarJRedoNotApplied
@@ -42,7 +51,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} has over 1 GiB of unapplied redo"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}{{ $labels.node }} has over 1 GiB of unapplied redo"
           description: "A standby that stays behind needs a new copy. Check the link between the sites."
 
       - alert: PolarJVolumeAlmostFull
@@ -50,7 +59,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The database volume is {{ $value | humanizePercentage }} full"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}The database volume is {{ $value | humanizePercentage }} full"
           description: "Raise volume.size.max, or run polarj ctl volume grow."
 
       - alert: PolarJPurgeBlocked
@@ -58,15 +67,15 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A snapshot has blocked purge for over an hour"
-          description: "Undo grows meanwhile. polarj status names the holder."
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}A snapshot has blocked purge for over an hour"
+          description: "Undo grows meanwhile. polarj status{{ with $labels.database }} --instance {{ . }}{{ end }} names the holder."
 
       - alert: PolarJConnectionLimitReached
         expr: polarj_db_connection_limit_reached == 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} refuses new clients"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}{{ $labels.node }} refuses new clients"
           description: "End sessions in the console, or raise max.connections."
 
       - alert: PolarJAuditLogFailing
@@ -74,7 +83,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} cannot write its audit log, or has lost records"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}{{ $labels.node }} cannot write its audit log, or has lost records"
           description: "Free space on the log's disk, or set audit.directory to a faster one."
 
       - alert: PolarJArchiveFailing
@@ -82,15 +91,15 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "Redo archiving fails or has a gap"
-          description: "Recent commits cannot be restored. polarj status shows the error."
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}Redo archiving fails or has a gap"
+          description: "Recent commits cannot be restored. polarj status{{ with $labels.database }} --instance {{ . }}{{ end }} shows the error."
 
       - alert: PolarJBackupFailed
         expr: polarj_db_backup_failed == 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The latest backup has failed"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}The latest backup has failed"
           description: "The console's event log shows the error."
 
       - alert: PolarJBackupOverdue
@@ -98,31 +107,31 @@ groups:
         for: 1h
         labels: {severity: critical}
         annotations:
-          summary: "The last backup is {{ $value | humanizeDuration }} old"
-          description: "+Inf means that no backup is known. polarj status shows the cause."
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}The last backup is {{ $value | humanizeDuration }} old"
+          description: "+Inf means that no backup is known. polarj status{{ with $labels.database }} --instance {{ . }}{{ end }} shows the cause."
 
       - alert: PolarJBackupScheduleFailing
         expr: polarj_db_backup_schedule_failing == 1
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Scheduled backups or prunes fail"
-          description: "polarj status shows the error."
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}Scheduled backups or prunes fail"
+          description: "polarj status{{ with $labels.database }} --instance {{ . }}{{ end }} shows the error."
 
       - alert: PolarJBackupVerificationFailed
         expr: polarj_db_backup_verify_failed == 1
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The backup target failed its verification"
-          description: "polarj backup verify names the damaged or missing objects."
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}The backup target failed its verification"
+          description: "polarj backup verify{{ with $labels.database }} --instance {{ . }}{{ end }} names the damaged or missing objects."
 
       - alert: PolarJCertificateExpiring
         expr: polarj_db_certificate_days < 14
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "A certificate of {{ $labels.node }} expires in {{ $value }} days"
+          summary: "{{ with $labels.database }}{{ . }}: {{ end }}A certificate of {{ $labels.node }} expires in {{ $value }} days"
           description: "Renew it with polarj certs, or replace tls.certificate."
 
       - alert: PolarJChunksUnavailable
@@ -160,7 +169,7 @@ groups:
       - alert: PolarJDiskFailing
         expr: >-
           polarj_disk_state{state=~"failed|failing|full"} == 1
-          and on (database, node) polarj_node_lost == 0
+          and on (node) polarj_node_lost == 0
         for: 2m
         labels: {severity: critical}
         annotations:

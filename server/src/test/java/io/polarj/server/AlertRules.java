@@ -14,6 +14,9 @@ final class AlertRules {
   /** The one metric of the rules that needs several hosts. */
   static final String STORE_MEMBER = "polarj_ctrl_store_member_up";
 
+  /** The one metric of the rules that needs a further instance. */
+  static final String INSTANCE = "polarj_db_instance_failing";
+
   /** The metrics of the rules that need {@code backup.schedule}. */
   static final List<String> SCHEDULE =
       List.of(

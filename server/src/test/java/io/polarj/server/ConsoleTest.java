@@ -214,7 +214,7 @@ class ConsoleTest {
         .untilAsserted(() ->
             assertThat(AlertRules.missingIn(send("GET", "/metrics", TOKEN, "").body()))
                 .filteredOn(metric -> !AlertRules.SCHEDULE.contains(metric))
-                .containsExactly(AlertRules.STORE_MEMBER));
+                .containsExactly(AlertRules.INSTANCE, AlertRules.STORE_MEMBER));
   }
 
   @Test
