@@ -442,6 +442,7 @@ class ArchitectureTest {
             "PolarFilePath|Operations|RemoteVolume|VolumeMetadata|VolumeAccess|RedoShipper",
             "Operator|DivergentReplicas|MovePlanner|Mover|ReplicaRebuild|Recovery",
             "BinlogConnection|FollowerProgress|Actions|Recorder|SessionRoutes|NodeSnapshot|SqlFront",
+            "PoolRecorder|WatchedInstance",
             "AuditLog|LockViews|SessionViews|StrandedWriter|FlashbackStatement|InnodbStatus",
             "LockStatements|MiscellaneousFunctions|TemporalFunctions|MeasuredStatements|ClientInfo",
             "CurrentStatement|SessionDdl|SessionServices|NodeStatistics|ReportedStatus",

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.RoleHosting;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.InstanceDirectory;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -67,18 +69,61 @@ class ConsoleBrowserTest {
             options);
   }
 
-  private void inspectAnInstance() throws SQLException {
-    Tool.run("instance", "create", "team", "--set", "proxy=off", "--data", data.toString()).done();
-    int port = new InstanceDirectory(data, "team").read().orElseThrow().spec().primaryPort();
-    try (SqlSession _ =
-        SqlSession.open(
-            "jdbc:mariadb://127.0.0.1:"
-                + port
-                + "/of_team?user=root&createDatabaseIfNotExist=true")) {
-      click("a[href='#sessions']");
-      awaitText("#instance", "team");
-      click("#instance option[value=team]");
-      awaitText("#session-list", "of_team");
+  private void run(String line) {
+    Tool.run(line.split(" ", -1), "--data", data.toString()).done();
+  }
+
+  private void choose(String instance) {
+    click("#instance option[value^='" + instance + "']");
+    awaitScript("location.search.startsWith('?instance=" + instance + "')");
+  }
+
+  @Test
+  void viewsAndButtonsFollowTheSelectedInstance() throws Exception {
+    Files.writeString(
+        data.resolve(Settings.FILE),
+        Tool.SMALL
+            + "replica.buffer.pool.size = 16M\nfailover.timeout = 0\nproxy = off\nloop.idle = block\ndisk.slow = 0\nctrl.http.token = "
+            + TOKEN);
+    try (Cluster _ =
+        new ClusterStart(data, 0, TestPorts.freeBase(), false)
+            .run(_ -> {}, Optional.empty(), RoleHosting.THREADS)) {
+      run("instance create team --set backup.target=" + backups);
+      String console =
+          "http://admin:" + TOKEN + "@127.0.0.1:" + ClusterIdentity.read(data).adminPort() + "/";
+      browser.get(console + "?instance=team");
+      int port = new InstanceDirectory(data, "team").read().orElseThrow().spec().primaryPort();
+      try (SqlSession _ =
+          SqlSession.open(
+              "jdbc:mariadb://127.0.0.1:"
+                  + port
+                  + "/of_team?user=root&createDatabaseIfNotExist=true")) {
+        awaitText("#events", "of_team");
+        click("a[href='#sessions']");
+        awaitText("#session-list", "of_team");
+      }
+      click("a[href='#overview']");
+      List.of("add-reader", "backup", "switchover").forEach(this::confirm);
+      awaitText("#nodes .node.primary", "replica-1");
+      awaitText("#events", "Switchover from primary to replica-1");
+      awaitText("#events", "Backup to");
+      awaitScript("Chart.getChart('connections').data.datasets.length === 2");
+
+      choose("db");
+      awaitText("#events", "PolarCtrl on");
+      assertThat(browser.findElements(By.cssSelector(".node, .run"))).hasSize(1);
+      assertThat(browser.getPageSource()).doesNotContain("of_team", "Switchover from", "Backup to");
+
+      choose("team");
+      click("#add-reader");
+      awaitText("#dialog-title", "on team");
+      run("instance stop team");
+      awaitText("#health", "Stopped");
+      run("instance delete team --purge");
+      run("instance create team");
+      awaitText("#health", "Not found");
+      click("#confirm");
+      awaitText("#dialog-error", "purged");
     }
   }
 
@@ -124,8 +169,6 @@ class ConsoleBrowserTest {
       awaitScript("document.querySelectorAll('#backups tbody tr').length === 1");
       confirm("switchover");
       awaitText("#nodes .node.primary", "replica-1");
-
-      inspectAnInstance();
 
       // The server keeps the history, so a page that opens later shows it too.
       click("a[href='#overview']");

@@ -13,6 +13,7 @@ import io.polarj.server.command.RemoteCtrl;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.ctl.InstanceMaintenance;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -124,6 +125,15 @@ final class InstanceHostsTest {
     assertThat(spec("lone").hosts()).containsExactly("h3");
     run(3, "switchover --instance pair");
     assertEveryPortShows("pair", "pair");
+
+    String scope = new InstanceDirectory(data(1), "pair").read().orElseThrow().scope();
+    sql(1, spec("pair").primaryPort(), "CREATE DATABASE logged");
+    for (int host : ALL) {
+      Path ddl = data(host).resolve("console/instances/" + scope + "/ddl.jsonl");
+      LongWait.until(
+          "the console's history on h" + host,
+          () -> Files.exists(ddl) && Files.readString(ddl).contains("logged"));
+    }
 
     Objects.requireNonNull(running.remove(3)).close();
     LongWait.until("another host", () -> !spec("lone").hosts().contains("h3"));

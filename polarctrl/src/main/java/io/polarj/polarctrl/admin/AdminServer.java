@@ -191,6 +191,10 @@ public final class AdminServer implements AutoCloseable {
         if (type == null || !type.startsWith("application/json")) {
           yield error(415, CtrlStatus.INVALID, "send Content-Type: application/json");
         }
+        if (query(exchange.getRequestURI().getRawQuery()).containsKey("instance")) {
+          // Ignoring it would apply the change to db.
+          yield error(400, CtrlStatus.INVALID, "a POST takes instance in its body, not in its URL");
+        }
         yield route != null
             ? route.answer(body(exchange))
             : storage.answer("POST", path, body(exchange));

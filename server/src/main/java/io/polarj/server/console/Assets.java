@@ -23,7 +23,14 @@ final class Assets {
     routes.put("GET /console/icon.svg", _ -> file("icon.svg", "image/svg+xml"));
     routes.put("GET /console/chart.umd.js", _ -> file(chartLibrary(), SCRIPT));
     for (String module :
-        List.of("main.js", "panels.js", "charts.js", "history.js", "activity.js", "view.js")) {
+        List.of(
+            "main.js",
+            "panels.js",
+            "charts.js",
+            "history.js",
+            "activity.js",
+            "view.js",
+            "instance.js")) {
       routes.put("GET /console/" + module, _ -> file(module, SCRIPT));
     }
     return routes;

@@ -44,16 +44,12 @@ final class DatabaseMetrics {
 
   /** Only further instances have the label {@code database}, so that existing series continue. */
   static String render(
-      List<DatabaseProbe.Node> nodes, boolean backupFailed, List<InstanceProbes.Reading> instances)
+      List<DatabaseProbe.Node> nodes, boolean backupFailed, List<InstanceReading> instances)
       throws IOException {
     DatabaseMetrics metrics = new DatabaseMetrics();
     nodes.forEach(node -> metrics.add(node, Labels.EMPTY));
     instances.forEach(metrics::add);
-    metrics.gauge(
-        "backup_failed",
-        "1 if the latest backup of the last day failed",
-        Labels.EMPTY,
-        backupFailed ? 1 : 0);
+    metrics.addBackup(backupFailed, Labels.EMPTY);
     MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(metrics.latency.build());
     metrics.gauges.values().forEach(gauge -> all.metricSnapshot(gauge.build()));
     metrics.counters.values().forEach(counter -> all.metricSnapshot(counter.build()));
@@ -62,7 +58,12 @@ final class DatabaseMetrics {
     return text.toString(StandardCharsets.UTF_8);
   }
 
-  private void add(InstanceProbes.Reading instance) {
+  private void addBackup(boolean failed, Labels database) {
+    gauge(
+        "backup_failed", "1 if the latest backup of the last day failed", database, failed ? 1 : 0);
+  }
+
+  private void add(InstanceReading instance) {
     Labels database = Labels.of("database", instance.record().name());
     gauge(
         "instance_failing",
@@ -74,6 +75,9 @@ final class DatabaseMetrics {
         "1 while the instance sleeps",
         database,
         instance.record().state() == InstanceState.SLEEPING ? 1 : 0);
+    if (instance.record().state().isStarted()) {
+      addBackup(instance.backupFailed(), database);
+    }
     instance
         .proxies()
         .forEach(proxy -> addProxy(proxy.details(), database.add("proxy", proxy.name())));

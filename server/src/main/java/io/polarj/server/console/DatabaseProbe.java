@@ -7,7 +7,6 @@ import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
 import io.polarj.platform.net.Network;
-import io.polarj.polarctrl.client.BlockingPolarCtrl;
 import io.polarj.polarctrl.client.PolarCtrlClient;
 import io.polarj.polarctrl.client.TopologyClient;
 import io.polarj.polarctrl.protocol.ServiceInfo;
@@ -64,12 +63,13 @@ final class DatabaseProbe implements AutoCloseable {
     }
   }
 
-  private final ThreadLoop loop = ThreadLoop.start("console", IdleMode.BLOCK);
+  private final ThreadLoop loop;
   private final Network network;
   private final ClusterIdentity cluster;
   private final PolarCtrlClient ctrl;
   private final TopologyClient topology;
   private final CompletableFuture<Void> firstView = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final AtomicLong lastId = new AtomicLong();
   private final Map<Long, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
 
@@ -81,6 +81,7 @@ final class DatabaseProbe implements AutoCloseable {
 
   DatabaseProbe(ClusterIdentity cluster, Networks networks) {
     long clientId = new SecureRandom().nextLong() >>> 1;
+    loop = ThreadLoop.start("console-probe-" + cluster.volume(), IdleMode.BLOCK);
     network = networks.forNode(loop);
     this.cluster = cluster;
     ctrl = new PolarCtrlClient(loop, network, cluster.polarCtrl(), clientId);
@@ -124,9 +125,27 @@ final class DatabaseProbe implements AutoCloseable {
         CTRL_LIMIT);
   }
 
+  /** A probe closes when its instance stops, and its loop then completes no request. */
+  private boolean awaitUnlessClosed(CompletableFuture<?> answer) {
+    Await.done("PolarCtrl", CompletableFuture.anyOf(answer, closed), CTRL_LIMIT);
+    return !closed.isDone();
+  }
+
+  private List<ServiceStatus> services() {
+    var status = ctrl.status(cluster.instance().scope());
+    return awaitUnlessClosed(status) ? status.join().services() : List.of();
+  }
+
+  /** Empty once the probe is closed. */
+  Optional<TopologyView> view() {
+    return awaitUnlessClosed(firstView) ? Optional.of(view) : Optional.empty();
+  }
+
   /** All nodes, the primary first. */
   List<Node> nodes() throws IOException {
-    Await.done("PolarCtrl", firstView, CTRL_LIMIT);
+    if (!awaitUnlessClosed(firstView)) {
+      return List.of();
+    }
     TopologyView now = view;
     Map<String, CompletableFuture<Reply>> replies = new HashMap<>();
     for (Member member : now.topology().members()) {
@@ -135,9 +154,7 @@ final class DatabaseProbe implements AutoCloseable {
       }
     }
     List<Node> nodes = new ArrayList<>();
-    for (NodeRow row :
-        NodeRow.of(
-            now, new BlockingPolarCtrl(ctrl).status(cluster.instance().scope()).services())) {
+    for (NodeRow row : NodeRow.of(now, services())) {
       CompletableFuture<Reply> reply = replies.get(row.name());
       nodes.add(
           new Node(
@@ -148,13 +165,12 @@ final class DatabaseProbe implements AutoCloseable {
     return nodes;
   }
 
-  List<ServiceInfo> proxies() throws IOException {
-    return new BlockingPolarCtrl(ctrl)
-        .status(cluster.instance().scope()).services().stream()
-            .filter(ServiceStatus::live)
-            .map(ServiceStatus::service)
-            .filter(it -> it.kind() == ServiceKind.PROXY)
-            .toList();
+  List<ServiceInfo> proxies() {
+    return services().stream()
+        .filter(ServiceStatus::live)
+        .map(ServiceStatus::service)
+        .filter(it -> it.kind() == ServiceKind.PROXY)
+        .toList();
   }
 
   /** Names a node in messages. */
@@ -206,6 +222,7 @@ final class DatabaseProbe implements AutoCloseable {
 
   @Override
   public void close() {
+    closed.complete(null);
     topology.close();
     network.close();
     loop.close();

@@ -17,8 +17,9 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * The last day of a cluster, as one PolarCtrl instance knows it. The page and the instances that
- * stand by both read it incrementally, with a cursor. Thread-safe.
+ * The last day of a database, as one PolarCtrl instance knows it. The page and the instances that
+ * stand by both read it incrementally, with a cursor. Files are read when first needed.
+ * Thread-safe.
  */
 final class History {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -47,6 +48,7 @@ final class History {
     }
   }
 
+  private final Path directory;
   private final LongSupplier wallMillis;
   private final Map<Part, Journal> journals = new EnumMap<>(Part.class);
 
@@ -55,30 +57,53 @@ final class History {
 
   private long position;
 
+  /** Records up to this position have been unloaded, and have lost their order of arrival. */
+  private long unloadedPosition;
+
+  /** Outlasts {@link #unload}, so that a scrape reads no file. */
+  private final Map<Part, Optional<JsonNode>> newest = new EnumMap<>(Part.class);
+
   History(Path directory, LongSupplier wallMillis) {
+    this.directory = directory;
     this.wallMillis = wallMillis;
-    for (Part part : Part.values()) {
-      Path file = directory.resolve(part.label() + ".jsonl");
-      journals.put(part, new Journal(file, part.maxAge, part.maxRecords));
-    }
+  }
+
+  private Journal journal(Part part) {
+    return journals.computeIfAbsent(
+        part,
+        _ -> new Journal(directory.resolve(part.label() + ".jsonl"), part.maxAge, part.maxRecords));
+  }
+
+  /** Frees the records' memory. A reader that has fallen behind then gets everything again. */
+  synchronized void unload() {
+    journals.clear();
+    unloadedPosition = position;
+  }
+
+  /** The cursor of a reader that has all records. */
+  synchronized String cursor() {
+    return cursorPrefix + position;
   }
 
   /** See {@link Journal} for the fields that a record needs. */
   synchronized void add(Part part, Object record) {
-    journals.get(part).add(JSON.valueToTree(record), ++position);
+    newest.remove(part);
+    journal(part).add(JSON.valueToTree(record), ++position);
   }
 
   /** The records that were added since the cursor was returned, and the next cursor. */
   synchronized ObjectNode after(String cursor) {
     String number = cursor.startsWith(cursorPrefix) ? cursor.substring(cursorPrefix.length()) : "";
-    long start = number.matches("\\d{1,18}") ? Long.parseLong(number) : -1;
+    long seen = number.matches("\\d{1,18}") ? Long.parseLong(number) : -1;
+    long start = seen < unloadedPosition ? -1 : seen;
     long now = wallMillis.getAsLong();
-    ObjectNode answer =
-        JSON.createObjectNode().put("cursor", cursorPrefix + position).put("nowMillis", now);
-    journals.forEach((part, journal) -> {
+    ObjectNode answer = JSON.createObjectNode().put("cursor", cursor()).put("nowMillis", now);
+    for (Part part : Part.values()) {
       ArrayNode records = answer.putArray(part.label());
-      journal.after(start, now).forEach(json -> records.addRawValue(new RawValue(json)));
-    });
+      if (start < position) {
+        journal(part).after(start, now).forEach(json -> records.addRawValue(new RawValue(json)));
+      }
+    }
     return answer;
   }
 
@@ -90,7 +115,12 @@ final class History {
   }
 
   synchronized Optional<JsonNode> newest(Part part) throws IOException {
-    List<String> all = journals.get(part).after(-1, wallMillis.getAsLong());
-    return all.isEmpty() ? Optional.empty() : Optional.of(JSON.readTree(all.getLast()));
+    if (!newest.containsKey(part)) {
+      List<String> all = journal(part).after(-1, 0);
+      newest.put(
+          part, all.isEmpty() ? Optional.empty() : Optional.of(JSON.readTree(all.getLast())));
+    }
+    long oldestMillis = wallMillis.getAsLong() - part.maxAge.toMillis();
+    return newest.get(part).filter(record -> record.path("millis").asLong() >= oldestMillis);
   }
 }

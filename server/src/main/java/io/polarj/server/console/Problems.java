@@ -30,7 +30,7 @@ final class Problems {
 
   private Map<String, Open> open = Map.of();
 
-  static List<Problem> find(List<NodeRow> nodes, List<NodeView> servers, ClusterView cluster) {
+  static List<Problem> ofNodes(List<NodeRow> nodes) {
     List<Problem> found = new ArrayList<>();
     for (NodeRow node : nodes) {
       String name = "Node " + node.name();
@@ -53,6 +53,11 @@ final class Problems {
         found.add(new Problem(Kind.BACKUP, Severity.ERROR, "Redo archiving fails", archiveError));
       }
     }
+    return found;
+  }
+
+  static List<Problem> ofStorage(List<NodeView> servers, ClusterView cluster) {
+    List<Problem> found = new ArrayList<>();
     for (NodeView server : servers) {
       if (server.replicas() == 0 && server.state() != NodeState.LOST) {
         continue; // It may have been drained and stopped.

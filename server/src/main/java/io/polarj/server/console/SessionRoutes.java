@@ -17,19 +17,19 @@ final class SessionRoutes {
   private record NodeSessions(
       String node, long incarnation, int total, List<ClientInfo> sessions) {}
 
-  private final DatabaseProbe probe;
-  private final History history;
+  private final WatchedInstance instance;
 
-  SessionRoutes(DatabaseProbe probe, History history) {
-    this.probe = probe;
-    this.history = history;
+  SessionRoutes(WatchedInstance instance) {
+    this.instance = instance;
   }
 
   Answer list() throws IOException {
     List<NodeSessions> answered = new ArrayList<>();
     List<String> missing = new ArrayList<>();
-    for (DatabaseProbe.Node node : probe.nodes()) {
-      Optional<SessionList> list = probe.sessions(node);
+    Optional<DatabaseProbe> probe = instance.probe();
+    for (DatabaseProbe.Node node : instance.nodes()) {
+      Optional<SessionList> list =
+          probe.isPresent() ? probe.get().sessions(node) : Optional.empty();
       String name = node.row().name();
       if (list.isPresent()) {
         answered.add(
@@ -53,6 +53,7 @@ final class SessionRoutes {
           CtrlStatus.INVALID,
           "send node, incarnation and connection as /v1/sessions lists them, and optionally queryOnly: true");
     }
+    DatabaseProbe probe = instance.requireAwake();
     DatabaseProbe.Node node = find(body.get("node").asText(), body.get("incarnation").asLong());
     String subject = "connection " + connection.asLong() + " on " + probe.title(node);
     Optional<Boolean> existed = probe.kill(node, connection.asLong(), queryOnly.asBoolean());
@@ -66,7 +67,7 @@ final class SessionRoutes {
     String text = (queryOnly.asBoolean() ? "KILL QUERY of " : "KILL of ") + subject;
     Event event =
         Event.unique(System.currentTimeMillis(), Event.Kind.KILL, Event.Severity.INFO, text, "");
-    history.add(History.Part.EVENTS, event);
+    instance.history().add(History.Part.EVENTS, event);
     return Answer.json(200, event);
   }
 
@@ -75,7 +76,7 @@ final class SessionRoutes {
   }
 
   private DatabaseProbe.Node find(String name, long incarnation) throws IOException {
-    return probe.nodes().stream()
+    return instance.nodes().stream()
         .filter(node -> node.row().name().equals(name) && node.incarnation() == incarnation)
         .findAny()
         .orElseThrow(() ->

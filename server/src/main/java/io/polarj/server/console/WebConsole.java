@@ -9,38 +9,42 @@ import io.polarj.polarctrl.admin.Answer;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.server.PolarCtrlServer;
-import io.polarj.server.backup.BackupTargets;
+import io.polarj.polarctrl.state.Operator;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.CtrlKeys;
+import io.polarj.server.config.Instance;
 import io.polarj.server.config.Settings;
+import io.polarj.server.health.ClusterFacts;
 import io.polarj.server.health.ClusterHealth;
-import io.polarj.server.node.NodeRow;
+import io.polarj.server.role.Await;
 import io.polarj.server.role.Networks;
 import io.polarj.server.security.AdminPort;
 import io.polarj.sql.session.monitor.LatencyHistogram;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
-/** The console's routes on the admin server, and the recorder of its history. Thread-safe. */
+/**
+ * The console's routes on the admin server, and the recorder of its history. A handler gets the one
+ * instance that its request names. Thread-safe.
+ */
 public final class WebConsole implements AdminExtension {
   private static final int MAX_REPORTED_CHARS = 1000;
+  private static final Duration CTRL_LIMIT = Duration.ofSeconds(10);
+
+  private interface InstanceRoute {
+    Answer answer(WatchedInstance instance, JsonNode parameters) throws IOException;
+  }
 
   private final Path data;
   private final ClusterIdentity cluster;
-  private final Settings settings;
-  private final Networks networks;
-  private final Actions actions;
-  private final InstanceProbes instances;
+  private final WatchedInstances instances;
   private volatile PolarCtrlServer ctrl;
-  private volatile DatabaseProbe probe;
-  private volatile History history;
-
-  private volatile Recorder recorder;
+  private volatile PoolRecorder recorder;
 
   /** {@code commandLine} turns the arguments of {@code polarj} into a command that runs them. */
   public WebConsole(
@@ -51,10 +55,11 @@ public final class WebConsole implements AdminExtension {
       UnaryOperator<List<String>> commandLine) {
     this.data = data;
     this.cluster = cluster;
-    this.settings = settings;
-    this.networks = networks;
-    this.actions = new Actions(commandLine);
-    this.instances = new InstanceProbes(cluster, settings);
+    instances =
+        new WatchedInstances(
+            new WatchedInstance.Pool(
+                data, cluster, settings, networks, commandLine, () -> ctrl.active()),
+            () -> Await.done("PolarCtrl", ctrl.ask(Operator::instances), CTRL_LIMIT));
   }
 
   /** The line that {@code polarj up} prints. */
@@ -77,48 +82,84 @@ public final class WebConsole implements AdminExtension {
   @Override
   public void start(PolarCtrlServer ctrl) {
     this.ctrl = ctrl;
-    probe = new DatabaseProbe(cluster, networks);
-    history = new History(data.resolve("console"), System::currentTimeMillis);
-
-    recorder = new Recorder(data, cluster.host(), ctrl, probe, history);
+    instances.db().follow(Instance.DEFAULT);
+    recorder = new PoolRecorder(data, cluster.host(), ctrl, instances);
     recorder.start();
   }
 
   @Override
   public Map<String, Route> routes() {
     Map<String, Route> routes = new HashMap<>(Assets.routes());
-    routes.put("GET /v1/database", query -> database(probeFor(query)));
     routes.put(
         "GET /v1/instances",
         _ ->
             Answer.json(
-                200, instances.read(ctrl).stream().map(InstanceProbes.Reading::toJson).toList()));
-    routes.put("GET /v1/health", _ -> Answer.json(200, ClusterHealth.findings(probe.facts(ctrl))));
-    routes.put(
-        "GET /v1/history", query -> Answer.json(200, history.after(query.path("after").asText())));
-    routes.put("POST /v1/history/backups", this::logBackup);
-    routes.put("GET /v1/sessions", query -> new SessionRoutes(probeFor(query), history).list());
-    routes.put(
-        "POST /v1/sessions/kill", body -> new SessionRoutes(probeFor(body), history).kill(body));
-    routes.put("GET /v1/backups", _ -> Answer.json(200, BackupListing.read(settings)));
-    routes.put("GET /v1/actions", _ -> Answer.json(200, actions.runs()));
-    routes.put("POST /v1/actions/switchover", this::switchOver);
-    routes.put("POST /v1/actions/add-reader", _ -> start("add-reader", "reader", "add"));
-    routes.put("POST /v1/actions/backup", this::backUp);
+                200,
+                InstanceReading.of(instances.refresh()).stream()
+                    .map(InstanceReading::toJson)
+                    .toList()));
+    instanceRoutes()
+        .forEach((name, route) -> routes.put(name, request -> dispatch(route, request)));
     return routes;
+  }
+
+  private Map<String, InstanceRoute> instanceRoutes() {
+    Map<String, InstanceRoute> routes = new HashMap<>();
+    routes.put("GET /v1/database", (instance, _) -> database(instance));
+    routes.put("GET /v1/health", (instance, _) -> health(instance));
+    routes.put("GET /v1/history", this::history);
+    routes.put("POST /v1/history/backups", WebConsole::logBackup);
+    routes.put("GET /v1/sessions", (instance, _) -> new SessionRoutes(instance).list());
+    routes.put(
+        "POST /v1/sessions/kill", (instance, body) -> new SessionRoutes(instance).kill(body));
+    routes.put(
+        "GET /v1/backups",
+        (instance, _) -> Answer.json(200, BackupListing.read(instance.settings())));
+    routes.put("GET /v1/actions", (instance, _) -> Answer.json(200, instance.runs()));
+    routes.put("POST /v1/actions/switchover", ActionRoutes::switchOver);
+    routes.put("POST /v1/actions/add-reader", (instance, _) -> ActionRoutes.addReader(instance));
+    routes.put("POST /v1/actions/backup", ActionRoutes::backUp);
+    return routes;
+  }
+
+  /** Only a request without the parameter defaults to {@code db}. */
+  private Answer dispatch(InstanceRoute route, JsonNode request) throws IOException {
+    JsonNode name = request instanceof ObjectNode object ? object.remove("instance") : null;
+    if (name != null && !name.isTextual()) {
+      throw new RefusedException(CtrlStatus.INVALID, "send instance as the string NAME or NAME@ID");
+    }
+    return route.answer(name == null ? instances.db() : instances.named(name.asText()), request);
   }
 
   @Override
   public String metrics() throws IOException {
-    boolean backupFailed =
-        history
-            .newest(History.Part.BACKUPS)
-            .filter(event -> event.path("severity").asText().equals(Event.Severity.ERROR.name()))
-            .isPresent();
-    return DatabaseMetrics.render(probe.nodes(), backupFailed, instances.read(ctrl));
+    WatchedInstance db = instances.db();
+    return DatabaseMetrics.render(
+        db.nodes(), db.backupFailed(), InstanceReading.of(instances.refresh()));
   }
 
-  private Answer logBackup(JsonNode body) throws IOException {
+  private Answer health(WatchedInstance instance) throws IOException {
+    ClusterFacts facts = instances.db().requireAwake().facts(ctrl);
+    return Answer.json(
+        200,
+        instance
+            .record()
+            .map(record ->
+                ClusterHealth.findings(
+                    facts, record, instance.probe().flatMap(DatabaseProbe::view)))
+            .orElseGet(() -> ClusterHealth.findings(facts)));
+  }
+
+  private Answer history(WatchedInstance instance, JsonNode query) throws IOException {
+    ObjectNode answer = instance.history().after(query.path("after").asText());
+    instance.unloadUnlessAwake();
+    if (query.path("cursors").asBoolean()) {
+      answer.putPOJO(WatchedInstances.CURSORS, instances.cursors());
+    }
+    return Answer.json(200, answer);
+  }
+
+  private static Answer logBackup(WatchedInstance instance, JsonNode body) throws IOException {
     if (!body.path("target").isTextual() || !body.path("succeeded").isBoolean()) {
       throw new RefusedException(CtrlStatus.INVALID, "send target, succeeded and detail");
     }
@@ -130,7 +171,7 @@ public final class WebConsole implements AdminExtension {
             succeeded ? Event.Severity.INFO : Event.Severity.ERROR,
             "Backup to " + shortened(body.get("target")) + (succeeded ? " succeeded" : " failed"),
             shortened(body.path("detail")));
-    history.add(History.Part.BACKUPS, event);
+    instance.history().add(History.Part.BACKUPS, event);
     return Answer.json(200, event);
   }
 
@@ -139,13 +180,8 @@ public final class WebConsole implements AdminExtension {
     return text.substring(0, Math.min(text.length(), MAX_REPORTED_CHARS));
   }
 
-  private DatabaseProbe probeFor(JsonNode request) {
-    String name = request.path("instance").asText(ClusterIdentity.VOLUME);
-    return name.equals(ClusterIdentity.VOLUME) ? probe : instances.named(ctrl, name);
-  }
-
-  private static Answer database(DatabaseProbe probe) throws IOException {
-    List<DatabaseProbe.Node> nodes = probe.nodes();
+  private static Answer database(WatchedInstance instance) throws IOException {
+    List<DatabaseProbe.Node> nodes = instance.nodes();
     ObjectNode root =
         JsonNodeFactory.instance
             .objectNode()
@@ -162,48 +198,11 @@ public final class WebConsole implements AdminExtension {
     return Answer.json(200, root);
   }
 
-  private Answer switchOver(JsonNode body) throws IOException {
-    if (body.isObject() && body.isEmpty()) {
-      return start("switchover", "switchover");
-    }
-    String to = body.path("to").asText();
-    List<String> replicas =
-        probe.nodes().stream()
-            .map(DatabaseProbe.Node::row)
-            .filter(row -> row.role().equals("replica"))
-            .map(NodeRow::name)
-            .toList();
-    if (!replicas.contains(to)) {
-      throw new RefusedException(
-          CtrlStatus.INVALID, "\"to\" must name a serving replica: one of " + replicas);
-    }
-    return start("switchover", "switchover", "--to=" + to);
-  }
-
-  private Answer backUp(JsonNode body) throws IOException {
-    String target = BackupTargets.defaultTarget(settings);
-    if (target.isEmpty() || !body.isEmpty()) {
-      throw new RefusedException(
-          CtrlStatus.INVALID,
-          "a backup takes no parameters and needs the setting backup.target in polarj.conf");
-    }
-    return start("backup", "backup", "create", "--to=" + target);
-  }
-
-  private Answer start(String action, String... command) throws IOException {
-    return Answer.json(
-        202,
-        actions.start(
-            action, Stream.concat(Stream.of(command), Stream.of("--data=" + data)).toList()));
-  }
-
   @Override
   public void close() {
-    actions.close();
-    instances.close();
     if (recorder != null) {
       recorder.close();
-      probe.close();
     }
+    instances.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.polarj.server.health;
 
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.topology.MemberState;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.config.Host;
@@ -26,20 +27,44 @@ public final class ClusterHealth {
 
   /** Empty if the cluster is healthy. The first finding is the one to remedy first. */
   public static List<Finding> findings(ClusterFacts facts) {
+    return findings(
+        facts,
+        facts.log().map(it -> new LogFindings(facts, it)),
+        Stream.concat(ofNodes(facts).stream(), limitsOfRoles(facts)));
+  }
+
+  /**
+   * The health of the storage and of a further instance, which has nodes only while it is awake.
+   */
+  public static List<Finding> findings(
+      ClusterFacts facts, InstanceRecord instance, Optional<TopologyView> nodes) {
+    String remedy =
+        "run `polarj status --instance " + instance.name() + "`, and see the instance's logs";
+    return findings(
+        facts,
+        Optional.empty(),
+        Stream.of(
+                instance.problems().stream()
+                    .map(problem -> Finding.degraded("the instance fails on " + problem, remedy)),
+                nodes.flatMap(view -> ofNodes(view, remedy)).stream(),
+                facts.spansHosts() ? CtrlFindings.limit(facts).stream() : Stream.<Finding>empty())
+            .flatMap(Function.identity()));
+  }
+
+  private static List<Finding> findings(
+      ClusterFacts facts, Optional<LogFindings> log, Stream<Finding> ofDatabase) {
     if (facts.redundancy().reportsDue()) {
       return List.of(
           Finding.degraded(
               "not all ChunkServers have reported to PolarCtrl yet",
               "wait a few seconds, and run `polarj status`"));
     }
-    Optional<LogFindings> log = facts.log().map(it -> new LogFindings(facts, it));
     return Stream.of(
             log.flatMap(LogFindings::outage).stream(),
             new ChunkFindings(facts).all(),
             facts.store().flatMap(CtrlFindings::ofStore).stream(),
             log.flatMap(LogFindings::weakness).stream(),
-            ofNodes(facts).stream(),
-            limitsOfRoles(facts))
+            ofDatabase)
         .flatMap(Function.identity())
         .sorted(Comparator.comparing(Finding::level))
         .toList();
@@ -47,14 +72,17 @@ public final class ClusterHealth {
 
   private static Optional<Finding> ofNodes(ClusterFacts facts) {
     TopologyView view = facts.nodes();
+    return ofNodes(
+        view,
+        view.states().isEmpty() && facts.spansHosts()
+            ? "start one of %s; if they are lost, give a running host the role database"
+                .formatted(names(facts.hosts().running(Host.Role.DATABASE)))
+            : "run `polarj host wait`, which returns once a node has taken over");
+  }
+
+  private static Optional<Finding> ofNodes(TopologyView view, String outageRemedy) {
     if (view.servingPrimary().isEmpty()) {
-      return Optional.of(
-          Finding.outage(
-              "no node takes writes",
-              view.states().isEmpty() && facts.spansHosts()
-                  ? "start one of %s; if they are lost, give a running host the role database"
-                      .formatted(names(facts.hosts().running(Host.Role.DATABASE)))
-                  : "run `polarj host wait`, which returns once a node has taken over"));
+      return Optional.of(Finding.outage("no node takes writes", outageRemedy));
     }
     return view.topology().members().stream()
         .filter(member -> !view.topology().appointment().names(member))

@@ -2,6 +2,9 @@
 import {showEvents, showSessions, showSlowQueries} from './activity.js';
 import {current, plot} from './charts.js';
 import {history, merge} from './history.js';
+import {
+  BACKUP_ADVICE, INSTANCE, IS_DEFAULT, NAME, isIdle, isSinglePort, select,
+} from './instance.js';
 import * as panels from './panels.js';
 import {byId, element, show} from './view.js';
 
@@ -10,7 +13,6 @@ const BACKUP_POLL_MILLIS = 60_000;
 const TIMEOUT_MILLIS = 30_000;
 
 let database = {nodes: [], statistics: {}};
-let inspected = database;
 let backupTarget = '';
 let backupsRead = {millis: 0};
 const watchedRuns = new Set();
@@ -24,21 +26,28 @@ const ACTIONS = {
       + 'that do not finish within drain.timeout are rolled back.',
   },
   'add-reader': {
-    obstacle: () => '',
-    effect: () => 'A read replica starts on the next free port and runs until the cluster stops.',
+    obstacle: instance => isSinglePort(instance) ? 'The first replica restarts a branch.' : '',
+    effect: () => IS_DEFAULT
+      ? 'A read replica starts on the next free port and runs until the cluster stops.'
+      : 'The instance gets one more read replica, until polarj instance set removes it.',
   },
   'backup': {
-    obstacle: () => backupTarget ? '' : 'Set backup.target in polarj.conf to enable backups.',
+    obstacle: () => backupTarget ? '' : BACKUP_ADVICE,
     effect: () => `A snapshot is copied to ${backupTarget} while the database keeps running.`,
   },
 };
 
+/** Every request names the page's instance. The pool's routes answer the same for all. */
 async function request(route, body) {
   // A relative URL would inherit credentials from the address bar, which fetch refuses.
-  const response = await fetch(`${location.origin}/v1/${route}`, {
+  const url = new URL(`${location.origin}/v1/${route}`);
+  if (!body) {
+    url.searchParams.set('instance', INSTANCE);
+  }
+  const response = await fetch(url, {
     method: body ? 'POST' : 'GET',
     headers: {'Content-Type': 'application/json'},
-    body: JSON.stringify(body),
+    body: body && JSON.stringify({...body, instance: INSTANCE}),
     signal: AbortSignal.timeout(TIMEOUT_MILLIS),
   });
   const answer = await response.json();
@@ -67,21 +76,11 @@ async function refreshBackups(run) {
 async function refreshSessions() {
   if (location.hash === '#sessions') {
     try {
-      const instance = byId('instance').value;
-      showSessions(await request(`sessions?instance=${instance}`),
-        (session, queryOnly) => askToKill({instance, ...session}, queryOnly));
+      showSessions(await request('sessions'), askToKill);
     } catch (error) {
       show('session-list', `Cannot list the sessions: ${error.message}`);
     }
   }
-}
-
-/** Shows the statements and lock waits of the selected instance. */
-async function inspect() {
-  const instance = byId('instance').value;
-  inspected = instance === 'db' ? database : await request(`database?instance=${instance}`);
-  panels.showStatements(inspected);
-  panels.showLockWaits(inspected);
 }
 
 function showTab() {
@@ -94,43 +93,59 @@ function showTab() {
   refreshSessions();
 }
 
-function showActions(runs) {
+function showActions(instance, runs) {
   const running = runs.filter(run => run.state === 'RUNNING').map(run => run.action);
   running.forEach(name => watchedRuns.add(name));
   panels.showRuns(runs.filter(run => run.state === 'FAILED' || watchedRuns.has(run.action)));
   for (const [name, action] of Object.entries(ACTIONS)) {
-    const obstacle = running.includes(name) ? 'This action is running.' : action.obstacle();
+    const obstacle = (isIdle(instance) && `The instance is ${instance.state}.`)
+      || (running.includes(name) ? 'This action is running.' : action.obstacle(instance));
     Object.assign(byId(name), {disabled: obstacle !== '', title: obstacle});
   }
 }
 
+async function refresh(instance) {
+  const routes = ['database', 'cluster', 'nodes', 'chunks', 'plans?all=true', 'actions',
+    'health', `history?after=${history.cursor}`];
+  const [nodes, cluster, servers, chunks, plans, runs, findings, recorded] =
+    await Promise.all(routes.map(route => request(route)));
+  database = nodes;
+  merge(recorded);
+  panels.showHealth(instance, database, cluster, servers, findings);
+  panels.showSchedule(database);
+  panels.showNodes(database, current().throughput ?? {});
+  plot();
+  showEvents();
+  showSlowQueries();
+  panels.showStatements(database);
+  panels.showLockWaits(database);
+  panels.showPlacement(servers, chunks);
+  panels.showRepairs(plans);
+  showActions(instance, runs);
+  refreshBackups(runs.find(run => run.action === 'backup'));
+  await refreshSessions();
+}
+
+function showFailure(status, explanation) {
+  panels.showStatus(status, 'error', [explanation]);
+  Object.keys(ACTIONS).forEach(name => { byId(name).disabled = true; });
+}
+
 async function poll() {
   try {
-    const routes = ['database', 'cluster', 'nodes', 'chunks', 'plans?all=true', 'actions',
-      'health', 'instances', `history?after=${history.cursor}`];
-    const [nodes, cluster, servers, chunks, plans, runs, findings, instances, recorded] =
-      await Promise.all(routes.map(route => request(route)));
-    database = nodes;
-    merge(recorded);
-    panels.showHealth(database, cluster, servers, findings);
-    panels.showSchedule(database);
+    const instances = await request('instances');
+    const instance = select(instances);
+    document.querySelector('main').hidden = !instance;
     panels.showInstances(instances);
-    panels.showNodes(database, current().throughput ?? {});
-    plot();
-    showEvents();
-    showSlowQueries();
-    await inspect();
-    panels.showPlacement(servers, chunks);
-    panels.showRepairs(plans);
-    showActions(runs);
-    refreshBackups(runs.find(run => run.action === 'backup'));
-    await refreshSessions();
+    if (instance) {
+      await refresh(instance);
+    } else {
+      showFailure('Not found', 'This instance has been purged, or never existed. Choose another.');
+    }
     document.body.classList.remove('stale');
   } catch (error) {
-    panels.showStatus('Unreachable', 'error', [
-      `Cannot read from PolarCtrl (${error.message}). The database may still be serving. Retrying.`,
-    ]);
-    Object.keys(ACTIONS).forEach(name => { byId(name).disabled = true; });
+    showFailure('Unreachable',
+      `Cannot read from PolarCtrl (${error.message}). The database may still be serving. Retrying.`);
     document.body.classList.add('stale');
   }
   setTimeout(poll, POLL_MILLIS);
@@ -138,7 +153,7 @@ async function poll() {
 
 /** The dialog stays open and shows the error if the action fails. */
 function askToConfirm(label, effect, action) {
-  show('dialog-title', `${label}?`);
+  show('dialog-title', `${label} on ${NAME}?`);
   show('dialog-text', ...effect);
   show('dialog-error');
   show('confirm', label);
@@ -169,14 +184,13 @@ function askToStart(name) {
   byId('successor-field').hidden = !isSwitchover;
 }
 
-function askToKill({instance, node, incarnation, connection, user, digest}, queryOnly) {
-  const subject = `connection ${connection} of ${user} on ${node}`
-    + (instance === 'db' ? '' : ` of instance ${instance}`);
+function askToKill({node, incarnation, connection, user, digest}, queryOnly) {
+  const subject = `connection ${connection} of ${user} on ${node}`;
   const effect = queryOnly
     ? `The statement that ${subject} is running then ends with an error.`
     : `This closes ${subject} and rolls back its transaction.`;
   askToConfirm(queryOnly ? 'Kill query' : 'Kill', [effect, element('code', digest)], async () => {
-    await request('sessions/kill', {instance, node, incarnation, connection, queryOnly});
+    await request('sessions/kill', {node, incarnation, connection, queryOnly});
     refreshSessions();
   });
 }
@@ -186,7 +200,6 @@ byId('period').onchange = plot;
 byId('event-kind').onchange = showEvents;
 window.onhashchange = showTab;
 byId('cancel').onclick = () => byId('dialog').close();
-byId('statement-node').onchange = () => panels.showStatements(inspected);
-byId('instance').onchange = () => Promise.all([inspect(), refreshSessions()]);
+byId('statement-node').onchange = () => panels.showStatements(database);
 showTab();
 poll();

@@ -1,4 +1,5 @@
 // Renders the responses of the admin API.
+import {BACKUP_ADVICE, isIdle, isSinglePort, linkTo} from './instance.js';
 import {
   badge, bar, byId, bytes, count, dateTime, duration, element, show, table,
 } from './view.js';
@@ -12,6 +13,7 @@ const TONES = {
   UP: 'good', LOST: 'error', RUNNING: 'accent', DONE: 'good', SUCCEEDED: 'good', FAILED: 'error',
 };
 const words = constant => constant.toLowerCase().replaceAll(/[_-]/g, ' ');
+const capitalized = text => text[0].toUpperCase() + text.slice(1);
 const state = name => badge(words(name), TONES[name] ?? 'warn');
 const primaryOf = nodes => nodes.find(node => node.role === 'primary') ?? {};
 const age = seconds => duration(Math.max(1, seconds));
@@ -24,14 +26,14 @@ export function showStatus(text, tone, problems) {
   show('problems', ...problems.map(problem => element(`p.${tone}`, problem)));
 }
 
-export function showHealth({nodes, writable, statistics}, cluster, servers, findings) {
+export function showHealth(instance, {nodes, writable, statistics}, cluster, servers, findings) {
   const isStandby = nodes.some(node => node.role === 'standby' && node.pid);
   const sentences = outage => findings
     .filter(finding => (finding.level === 'OUTAGE') === outage)
-    .map(({problem}) => `${problem[0].toUpperCase()}${problem.slice(1)}.`);
+    .map(({problem}) => `${capitalized(problem)}.`);
   const outages = [...new Set([
     ...sentences(true),
-    !writable && !isStandby && 'No node takes writes.',
+    !writable && !isStandby && !isIdle(instance) && 'No node takes writes.',
   ])].filter(Boolean);
   const primary = primaryOf(nodes);
   const warnings = [
@@ -40,7 +42,8 @@ export function showHealth({nodes, writable, statistics}, cluster, servers, find
     primary.backup_verify_error && `Backup verification failed: ${primary.backup_verify_error}`,
     ...nodes.flatMap(node => [
       ['primary', 'replica', 'standby'].includes(node.role)
-        ? node.pid && !statistics[node.name] && `Node ${node.name} did not report its statistics.`
+        ? node.pid && !statistics[node.name] && !isSinglePort(instance)
+          && `Node ${node.name} did not report its statistics.`
         : `Node ${node.name} is ${node.role}.`,
       node.archive_error && `Redo archiving is failing: ${node.archive_error}`,
       node.audit_failing && `Node ${node.name} cannot write its audit log. Check its disk.`,
@@ -59,12 +62,18 @@ export function showHealth({nodes, writable, statistics}, cluster, servers, find
     cluster.stuck && `Repairs are blocked: ${cluster.message}`,
     findings.length > 0 && `Next: ${findings[0].remedy.replaceAll('`', '')}.`,
   ].filter(Boolean);
+  const notes = [
+    isIdle(instance) && `Instance ${instance.name} is ${instance.state}, and runs no nodes.`,
+    isSinglePort(instance) && 'A branch reports no statistics before its first polarj instance set.',
+  ].filter(Boolean);
   if (outages.length > 0) {
-    showStatus('Unavailable', 'error', [...outages, ...warnings]);
+    showStatus('Unavailable', 'error', [...outages, ...warnings, ...notes]);
   } else if (warnings.length > 0) {
-    showStatus('Degraded', 'warn', warnings);
+    showStatus('Degraded', 'warn', [...warnings, ...notes]);
+  } else if (isIdle(instance)) {
+    showStatus(capitalized(instance.state), 'muted', notes);
   } else {
-    showStatus('Healthy', 'good', []);
+    showStatus('Healthy', 'good', notes);
   }
 }
 
@@ -167,15 +176,10 @@ export function showPlacement(servers, chunks) {
 }
 
 export function showInstances(instances) {
-  const choice = byId('instance');
-  const names = ['db', ...instances.filter(each => each.nodes.length > 0).map(each => each.name)];
-  if (names.join() !== [...choice.options].map(option => option.value).join()) {
-    choice.replaceChildren(...names.map(name => new Option(name, name, false, name === choice.value)));
-  }
-  choice.parentElement.hidden = names.length === 1;
+  const link = each => Object.assign(element('a', each.name), {href: linkTo(each)});
   byId('instances').parentElement.style.display = instances.length === 0 ? 'none' : '';
   show('instances', table(instances, '', [
-    ['Instance', each => [each.name, element('small', each.problems.join('; '))], 'wrap'],
+    ['Instance', each => [link(each), element('small', each.problems.join('; '))], 'wrap'],
     ['State', each => state(each.failing ? 'failing' : each.state)],
     ['Port', each => String(each.port)],
     ['Nodes', each => each.nodes.map(node => `${node.name} (${node.role})`).join(', '), 'wrap'],
@@ -211,7 +215,7 @@ export function showBackups({target, backups, windows, problems}) {
   show('backup-target', target);
   show('backups',
     ...problems.map(problem => element('p.error', problem)),
-    table(backups, target ? 'No backups.' : 'Set backup.target in polarj.conf to enable backups.', [
+    table(backups, target ? 'No backups.' : BACKUP_ADVICE, [
       ['Backup', backup => element('code', backup.id)],
       ['Taken', backup => dateTime(backup.millis)],
       ['Data', backup => bytes(backup.dataBytes), 'number'],

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +37,36 @@ class HistoryTest {
 
   private static List<String> texts(JsonNode answer, String part) {
     return answer.get(part).valueStream().map(event -> event.get("text").asText()).toList();
+  }
+
+  @Test
+  void aReaderMissesNothingWheneverTheHistoryIsUnloaded() throws IOException {
+    long seed = new Random().nextLong();
+    Random random = new Random(seed);
+    History history = open("a");
+    Set<String> added = new HashSet<>();
+    Set<String> seen = new HashSet<>();
+    String cursor = "";
+    for (int i = 0; i < 200; i++) {
+      switch (random.nextInt(3)) {
+        case 0 -> history.unload();
+        case 1 -> {
+          added.add("e" + i);
+          history.add(Part.EVENTS, event("e" + i));
+          assertThat(history.newest(Part.EVENTS).orElseThrow().get("text").asText())
+              .as("seed %d", seed)
+              .isEqualTo("e" + i);
+        }
+        default -> {
+          JsonNode answer = read(history, cursor);
+          cursor = answer.get("cursor").asText();
+          seen.addAll(texts(answer, "events"));
+          assertThat(seen).as("seed %d", seed).isEqualTo(added);
+        }
+      }
+    }
+    now += Duration.ofDays(2).toMillis();
+    assertThat(history.newest(Part.EVENTS)).isEmpty();
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.polarj.backup.repository.Repository;
 import io.polarj.backup.restore.SchemaChange;
 import io.polarj.backup.schedule.ScheduleOwner;
 import io.polarj.platform.disk.ByteSize;
+import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.server.admin.HistoryClient;
 import io.polarj.server.backup.TargetUsers;
 import io.polarj.server.command.SizeArgument;
@@ -130,8 +131,11 @@ public final class BackupCommand {
    */
   private static void logInConsole(
       Path data, Repository repository, boolean succeeded, String detail) {
-    if (InstanceDirectory.at(data).isPresent()) {
-      return; // The console's history and its alert are about the default instance.
+    if (InstanceDirectory.at(data)
+        .flatMap(InstanceDirectory::read)
+        .filter(InstanceRecord::isLocal)
+        .isPresent()) {
+      return; // The console of release 0.5 would log a branch's backup as one of db.
     }
     try (HistoryClient console = new HistoryClient(data)) {
       console.reportBackup(repository.location(), succeeded, detail);

@@ -1,0 +1,187 @@
+package io.polarj.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.polarj.platform.disk.PrivateFiles;
+import io.polarj.polarctrl.instance.InstanceRecord;
+import io.polarj.polarctrl.instance.InstanceState;
+import io.polarj.server.admin.CtlClient;
+import io.polarj.server.admin.HistoryClient;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.RoleHosting;
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.InstanceDirectory;
+import io.polarj.server.config.Settings;
+import io.polarj.server.console.WebConsole;
+import io.polarj.server.role.Networks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console's routes for a further instance, from its creation to the reuse of its name. */
+@Tag("heavy")
+@NullMarked
+final class InstanceConsoleTest {
+  private final Path data;
+  private final Path backups;
+
+  InstanceConsoleTest(@TempDir Path data, @TempDir Path backups) throws IOException {
+    this.data = data;
+    this.backups = backups;
+    PrivateFiles.write(
+        data.resolve(Settings.FILE),
+        Tool.SMALL
+            + "replica.buffer.pool.size = 8M\nloop.idle = block\ntls.generate = never\nproxy = off\ndisk.slow = 0\nfailover.timeout = 0");
+  }
+
+  private Cluster start() throws IOException {
+    return new ClusterStart(data, 0, TestPorts.freeBase(), false)
+        .run(_ -> {}, Optional.empty(), RoleHosting.THREADS);
+  }
+
+  private void run(String line) {
+    Tool.run(line.split(" ", -1), "--data", data.toString()).done();
+  }
+
+  private InstanceRecord shop() {
+    return new InstanceDirectory(data, "shop").read().orElseThrow();
+  }
+
+  /** Every route of the console that is about one instance, as the server lists them. */
+  private List<String> paths(String method) {
+    ClusterIdentity cluster = ClusterIdentity.require(data);
+    Settings settings = Settings.read(data);
+    return new WebConsole(
+            data, cluster, settings, Networks.separate(cluster, settings), UnaryOperator.identity())
+        .routes().keySet().stream()
+            .filter(route -> route.startsWith(method + " /v1/") && !route.endsWith("/instances"))
+            .map(route -> route.substring(method.length() + 1))
+            .toList();
+  }
+
+  @Test
+  void anInstanceHasItsOwnViewsSleepsWhileWatchedAndLeavesNothingToANamesake() throws Exception {
+    try (Cluster _ = start();
+        CtlClient admin = CtlClient.local(data)) {
+      run("instance create shop --set instance.sleep.after=1s --set backup.target=" + backups);
+      String first = shop().scope();
+      viewsAreSeparate(admin);
+      watchingLetsItSleep(admin);
+
+      run("instance delete shop --purge");
+      run("instance create shop");
+      assertThat(admin.text("/v1/history?instance=shop")).doesNotContain("of_shop", "Backup to");
+      for (String path : paths("GET")) {
+        assertThat(admin.find(path + "?instance=" + first)).as(path).isEmpty();
+      }
+      for (String path : paths("POST")) {
+        for (String name : List.of(first, "")) {
+          assertThatThrownBy(() -> admin.post(path, Map.of("instance", name)))
+              .hasMessageContaining("purged");
+        }
+        assertThatThrownBy(
+                () -> admin.post(path, CtlClient.JSON.createObjectNode().putNull("instance")))
+            .hasMessageContaining("NAME@ID");
+        assertThatThrownBy(() -> admin.post(path + "?instance=shop", Map.of()))
+            .hasMessageContaining("in its body");
+      }
+      assertThat(admin.get("/v1/actions")).isEmpty();
+      assertThat(admin.get("/v1/actions?instance=shop")).isEmpty();
+      LongWait.until(
+          "the history is deleted",
+          () -> !Files.exists(data.resolve("console/instances/" + first)));
+    }
+  }
+
+  private void viewsAreSeparate(CtlClient admin) throws SQLException {
+    try (SqlSession sql =
+            SqlSession.open(
+                "jdbc:mariadb://127.0.0.1:" + shop().spec().primaryPort() + "/?user=root");
+        HistoryClient reports = new HistoryClient(data.resolve("instances/shop"))) {
+      sql.run(
+          "CREATE DATABASE of_shop",
+          "USE of_shop",
+          "SET long_query_time = 0",
+          "SELECT 1 AS slow_of_shop");
+      reports.reportBackup("target_of_shop", false, "");
+      LongWait.until(
+          "a sample",
+          () ->
+              Stream.of("CREATE DATABASE of_shop", "slow_of_shop", "connections")
+                  .allMatch(admin.text("/v1/history?instance=shop")::contains));
+      assertThat(admin.text("/v1/backups?instance=shop")).contains(backups.toString());
+      assertThat(admin.text("/v1/database?instance=shop")).contains("of_shop");
+      for (String path : paths("GET")) {
+        assertThat(admin.text(path)).as(path).doesNotContain("of_shop", backups.toString());
+      }
+      assertThat(threadNames()).contains("console-probe-shop");
+
+      JsonNode node = admin.get("/v1/sessions?instance=shop").at("/nodes/0");
+      admin.post(
+          "/v1/sessions/kill",
+          Map.of(
+              "instance",
+              shop().scope(),
+              "node",
+              node.get("node"),
+              "incarnation",
+              node.get("incarnation"),
+              "connection",
+              Long.valueOf(sql.run("SELECT CONNECTION_ID()"))));
+      assertThatThrownBy(() -> sql.run("SELECT 7")).hasCauseInstanceOf(SQLException.class);
+      assertThat(admin.text("/v1/history")).doesNotContain("KILL");
+    }
+  }
+
+  private static String threadNames() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .map(Thread::getName)
+        .collect(Collectors.joining(" "));
+  }
+
+  private void watchingLetsItSleep(CtlClient admin) {
+    List<String> views = paths("GET");
+    Runnable watch = () -> views.forEach(path -> admin.get(path + "?instance=shop"));
+    LongWait.until(
+        "sleep",
+        () -> {
+          watch.run();
+          return shop().state() == InstanceState.SLEEPING;
+        });
+    long generation = shop().generation();
+    watch.run();
+    for (String path : paths("POST")) {
+      if (path.startsWith("/v1/actions/")) {
+        assertThatThrownBy(() -> admin.post(path, Map.of("instance", "shop")))
+            .hasMessageContaining("shop is sleeping");
+      }
+    }
+    assertThat(admin.text("/v1/history?instance=shop"))
+        .contains("CREATE DATABASE of_shop", "KILL of", "Instance shop is sleeping");
+    assertThat(admin.text("/v1/health?instance=shop")).doesNotContain("no node");
+    assertThat(admin.text("/metrics"))
+        .contains(
+            AlertRules.INSTANCE + "{database=\"shop\"} 0",
+            "polarj_db_instance_sleeping{database=\"shop\"} 1",
+            "polarj_db_backup_failed{database=\"shop\"} 1",
+            "polarj_db_backup_failed 0")
+        .doesNotContain("database=\"shop\",node");
+    assertThat(threadNames()).doesNotContain("console-probe-shop");
+    assertThat(shop().generation()).isEqualTo(generation);
+  }
+}
