@@ -58,8 +58,8 @@ final class InstanceConsoleTest {
     Tool.run(line.split(" ", -1), "--data", data.toString()).done();
   }
 
-  private InstanceRecord shop() {
-    return new InstanceDirectory(data, "shop").read().orElseThrow();
+  private InstanceRecord seen() {
+    return new InstanceDirectory(data, "seen").read().orElseThrow();
   }
 
   /** Every route of the console that is about one instance, as the server lists them. */
@@ -78,14 +78,14 @@ final class InstanceConsoleTest {
   void anInstanceHasItsOwnViewsSleepsWhileWatchedAndLeavesNothingToANamesake() throws Exception {
     try (Cluster _ = start();
         CtlClient admin = CtlClient.local(data)) {
-      run("instance create shop --set instance.sleep.after=1s --set backup.target=" + backups);
-      String first = shop().scope();
+      run("instance create seen --set instance.sleep.after=1s --set backup.target=" + backups);
+      String first = seen().scope();
       viewsAreSeparate(admin);
       watchingLetsItSleep(admin);
 
-      run("instance delete shop --purge");
-      run("instance create shop");
-      assertThat(admin.text("/v1/history?instance=shop")).doesNotContain("of_shop", "Backup to");
+      run("instance delete seen --purge");
+      run("instance create seen");
+      assertThat(admin.text("/v1/history?instance=seen")).doesNotContain("of_seen", "Backup to");
       for (String path : paths("GET")) {
         assertThat(admin.find(path + "?instance=" + first)).as(path).isEmpty();
       }
@@ -97,11 +97,11 @@ final class InstanceConsoleTest {
         assertThatThrownBy(
                 () -> admin.post(path, CtlClient.JSON.createObjectNode().putNull("instance")))
             .hasMessageContaining("NAME@ID");
-        assertThatThrownBy(() -> admin.post(path + "?instance=shop", Map.of()))
+        assertThatThrownBy(() -> admin.post(path + "?instance=seen", Map.of()))
             .hasMessageContaining("in its body");
       }
       assertThat(admin.get("/v1/actions")).isEmpty();
-      assertThat(admin.get("/v1/actions?instance=shop")).isEmpty();
+      assertThat(admin.get("/v1/actions?instance=seen")).isEmpty();
       LongWait.until(
           "the history is deleted",
           () -> !Files.exists(data.resolve("console/instances/" + first)));
@@ -111,32 +111,32 @@ final class InstanceConsoleTest {
   private void viewsAreSeparate(CtlClient admin) throws SQLException {
     try (SqlSession sql =
             SqlSession.open(
-                "jdbc:mariadb://127.0.0.1:" + shop().spec().primaryPort() + "/?user=root");
-        HistoryClient reports = new HistoryClient(data.resolve("instances/shop"))) {
+                "jdbc:mariadb://127.0.0.1:" + seen().spec().primaryPort() + "/?user=root");
+        HistoryClient reports = new HistoryClient(data.resolve("instances/seen"))) {
       sql.run(
-          "CREATE DATABASE of_shop",
-          "USE of_shop",
+          "CREATE DATABASE of_seen",
+          "USE of_seen",
           "SET long_query_time = 0",
-          "SELECT 1 AS slow_of_shop");
-      reports.reportBackup("target_of_shop", false, "");
+          "SELECT 1 AS slow_of_seen");
+      reports.reportBackup("target_of_seen", false, "");
       LongWait.until(
           "a sample",
           () ->
-              Stream.of("CREATE DATABASE of_shop", "slow_of_shop", "connections")
-                  .allMatch(admin.text("/v1/history?instance=shop")::contains));
-      assertThat(admin.text("/v1/backups?instance=shop")).contains(backups.toString());
-      assertThat(admin.text("/v1/database?instance=shop")).contains("of_shop");
+              Stream.of("CREATE DATABASE of_seen", "slow_of_seen", "connections")
+                  .allMatch(admin.text("/v1/history?instance=seen")::contains));
+      assertThat(admin.text("/v1/backups?instance=seen")).contains(backups.toString());
+      assertThat(admin.text("/v1/database?instance=seen")).contains("of_seen");
       for (String path : paths("GET")) {
-        assertThat(admin.text(path)).as(path).doesNotContain("of_shop", backups.toString());
+        assertThat(admin.text(path)).as(path).doesNotContain("of_seen", backups.toString());
       }
-      assertThat(threadNames()).contains("console-probe-shop");
+      assertThat(threadNames()).contains("console-probe-seen");
 
-      JsonNode node = admin.get("/v1/sessions?instance=shop").at("/nodes/0");
+      JsonNode node = admin.get("/v1/sessions?instance=seen").at("/nodes/0");
       admin.post(
           "/v1/sessions/kill",
           Map.of(
               "instance",
-              shop().scope(),
+              seen().scope(),
               "node",
               node.get("node"),
               "incarnation",
@@ -148,6 +148,7 @@ final class InstanceConsoleTest {
     }
   }
 
+  /** Other tests share this JVM, so none of them may have an instance of the same name. */
   private static String threadNames() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
@@ -156,32 +157,32 @@ final class InstanceConsoleTest {
 
   private void watchingLetsItSleep(CtlClient admin) {
     List<String> views = paths("GET");
-    Runnable watch = () -> views.forEach(path -> admin.get(path + "?instance=shop"));
+    Runnable watch = () -> views.forEach(path -> admin.get(path + "?instance=seen"));
     LongWait.until(
         "sleep",
         () -> {
           watch.run();
-          return shop().state() == InstanceState.SLEEPING;
+          return seen().state() == InstanceState.SLEEPING;
         });
-    long generation = shop().generation();
+    long generation = seen().generation();
     watch.run();
     for (String path : paths("POST")) {
       if (path.startsWith("/v1/actions/")) {
-        assertThatThrownBy(() -> admin.post(path, Map.of("instance", "shop")))
-            .hasMessageContaining("shop is sleeping");
+        assertThatThrownBy(() -> admin.post(path, Map.of("instance", "seen")))
+            .hasMessageContaining("seen is sleeping");
       }
     }
-    assertThat(admin.text("/v1/history?instance=shop"))
-        .contains("CREATE DATABASE of_shop", "KILL of", "Instance shop is sleeping");
-    assertThat(admin.text("/v1/health?instance=shop")).doesNotContain("no node");
+    assertThat(admin.text("/v1/history?instance=seen"))
+        .contains("CREATE DATABASE of_seen", "KILL of", "Instance seen is sleeping");
+    assertThat(admin.text("/v1/health?instance=seen")).doesNotContain("no node");
     assertThat(admin.text("/metrics"))
         .contains(
-            AlertRules.INSTANCE + "{database=\"shop\"} 0",
-            "polarj_db_instance_sleeping{database=\"shop\"} 1",
-            "polarj_db_backup_failed{database=\"shop\"} 1",
+            AlertRules.INSTANCE + "{database=\"seen\"} 0",
+            "polarj_db_instance_sleeping{database=\"seen\"} 1",
+            "polarj_db_backup_failed{database=\"seen\"} 1",
             "polarj_db_backup_failed 0")
-        .doesNotContain("database=\"shop\",node");
-    assertThat(threadNames()).doesNotContain("console-probe-shop");
-    assertThat(shop().generation()).isEqualTo(generation);
+        .doesNotContain("database=\"seen\",node");
+    assertThat(threadNames()).doesNotContain("console-probe-seen");
+    assertThat(seen().generation()).isEqualTo(generation);
   }
 }
