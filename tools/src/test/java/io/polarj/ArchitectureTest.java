@@ -507,6 +507,36 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  /**
+   * Clients drive these modules, so any of their files could fill the disks of all instances (S12).
+   */
+  @Test
+  void everyWriterOfLocalFilesClaimsItsSpace() {
+    String opens =
+        "java\\.nio\\.file\\.Files\\.(write.*|copy|new(OutputStream|BufferedWriter|ByteChannel))"
+            + "|java\\.nio\\..*FileChannel\\.open|java\\.io\\.(RandomAccessFile|FileOutputStream|FileWriter)\\.<init>";
+    assertThat(
+            CLASSES.stream()
+                .filter(type ->
+                    Stream.of(
+                            "sql",
+                            "binlog",
+                            "proxy",
+                            "engine",
+                            "replication",
+                            "backup",
+                            "platform.spill")
+                        .anyMatch(module -> in(type, module)))
+                .filter(type ->
+                    type.getAccessesFromSelf().stream()
+                        .anyMatch(access ->
+                            (access.getTargetOwner().getName() + "." + access.getName())
+                                .matches(opens))))
+        .isNotEmpty()
+        .allMatch(type ->
+            type.getMethodCallsFromSelf().stream().anyMatch(calls(".*\\.LocalSpace", "claim.*")));
+  }
+
   @Test
   void everyListenerPausesAfterAFailedAccept() {
     noClasses()

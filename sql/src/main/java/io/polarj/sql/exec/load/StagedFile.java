@@ -2,6 +2,7 @@ package io.polarj.sql.exec.load;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.polarj.platform.disk.LocalSpace;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
 import io.polarj.sql.session.CommandEffects;
@@ -64,7 +65,7 @@ public final class StagedFile implements AutoCloseable {
 
   /** Unbuffered. The caller does not close it. */
   public OutputStream output() {
-    return Channels.newOutputStream(channel);
+    return LocalSpace.claiming(temporary, Channels.newOutputStream(channel));
   }
 
   /** Gives the file its name, unless another has taken that meanwhile. */
@@ -98,7 +99,7 @@ public final class StagedFile implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (channel) {
-      Files.deleteIfExists(temporary);
+      LocalSpace.delete(temporary);
     }
   }
 
@@ -111,9 +112,9 @@ public final class StagedFile implements AutoCloseable {
       return; // This host has no such directory.
     }
     // First, so that a replaced primary that is still running cannot publish the file afterwards.
-    Files.deleteIfExists(temporary(target, export.id()));
+    LocalSpace.delete(temporary(target, export.id()));
     if (identity(target).filter(export.identity()::equals).isPresent()) {
-      Files.deleteIfExists(target);
+      LocalSpace.delete(target);
     }
   }
 
