@@ -85,6 +85,11 @@ final class InstanceConsoleTest {
 
       run("instance delete seen --purge");
       run("instance create seen");
+      for (String command : List.of("status --instance ", "instance set --protect ")) {
+        run(command + seen().scope());
+        assertThat(Tool.run((command + first).split(" ", -1), "--data", data.toString()).err())
+            .contains("there is no");
+      }
       assertThat(admin.text("/v1/history?instance=seen")).doesNotContain("of_seen", "Backup to");
       for (String path : paths("GET")) {
         assertThat(admin.find(path + "?instance=" + first)).as(path).isEmpty();

@@ -23,6 +23,11 @@ public record Instance(String name, Optional<InstanceRecord> record) {
     return new Instance(record.name(), Optional.of(record));
   }
 
+  /** Whether the text is its {@code NAME} or its {@code NAME@ID}. */
+  public boolean isNamed(String text) {
+    return text.equals(name) || text.equals(election());
+  }
+
   public boolean isDefault() {
     return name.equals(ClusterIdentity.VOLUME);
   }

@@ -99,17 +99,27 @@ public record InstanceDirectory(Path pool, String name) {
     return data;
   }
 
-  /** The data directory of the named instance, which may be the default one. */
+  /**
+   * The data directory of the named instance, which may be the default one. See {@link #nameIn}.
+   */
   public static Path select(Path pool, String name) {
     if (name.equals(ClusterIdentity.VOLUME)) {
       return pool;
     }
-    InstanceDirectory directory = new InstanceDirectory(pool, name);
-    if (directory.read().filter(record -> record.state().hasDatabase()).isEmpty()) {
+    InstanceDirectory directory = new InstanceDirectory(pool, nameIn(name));
+    if (directory
+        .read()
+        .filter(record -> record.state().hasDatabase() && Instance.of(record).isNamed(name))
+        .isEmpty()) {
       throw new StartException(
           "there is no complete instance " + name + "; see `polarj instance list`");
     }
     return directory.path();
+  }
+
+  /** A command takes {@code NAME}, or {@code NAME@ID}, which no later namesake matches. */
+  public static String nameIn(String text) {
+    return text.split("@", 2)[0];
   }
 
   public static List<InstanceDirectory> list(Path pool) {

@@ -6,7 +6,6 @@ import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Instance;
-import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.role.Networks;
 import java.io.IOException;
@@ -114,7 +113,7 @@ final class WatchedInstance implements AutoCloseable {
 
   /** Whether the text is its name, or its name and ID as {@code NAME@ID}. */
   boolean isNamed(String text) {
-    return text.equals(instance.name()) || text.equals(instance.election());
+    return instance.isNamed(text);
   }
 
   /** Empty for {@code db}. */
@@ -170,22 +169,9 @@ final class WatchedInstance implements AutoCloseable {
   synchronized Actions.Run start(String action, Function<String, List<String>> command)
       throws IOException {
     requireAwake();
-    record().ifPresent(this::requireLocalCopy);
-    List<String> arguments = new ArrayList<>(command.apply(instance.name()));
+    List<String> arguments = new ArrayList<>(command.apply(instance.election()));
     arguments.add("--data=" + pool.data());
     return actions.start(action, arguments);
-  }
-
-  /** A command reads this host's copy of the record, which can still be an earlier namesake's. */
-  private void requireLocalCopy(InstanceRecord record) {
-    if (new InstanceDirectory(pool.data(), record.name())
-        .read()
-        .filter(copy -> copy.id() == record.id())
-        .isEmpty()) {
-      throw new RefusedException(
-          CtrlStatus.NOT_FOUND,
-          "this host does not know instance " + record.name() + " yet; retry");
-    }
   }
 
   @Override

@@ -114,8 +114,11 @@ final class InstanceAdmin implements AutoCloseable {
   }
 
   Optional<InstanceRecord> find(String name) {
-    String valid = directory(name).name();
-    return all().stream().filter(record -> record.name().equals(valid)).findAny();
+    String valid = directory(InstanceDirectory.nameIn(name)).name();
+    return all().stream()
+        .filter(record ->
+            record.name().equals(valid) && (name.equals(valid) || name.equals(record.scope())))
+        .findAny();
   }
 
   InstanceRecord require(String name) {
