@@ -13,6 +13,9 @@ final class LaneWindow {
   private static final int MIN_BYTES = 128 << 10;
   private static final int MAX_BYTES = 1 << 20;
 
+  /** Where a write can be this quick, half the minimum costs a bulk load little throughput. */
+  private static final long QUICK_NANOS = 1_000_000;
+
   private long fastestNanos = Long.MAX_VALUE;
   private int bytes = MIN_BYTES;
 
@@ -24,7 +27,8 @@ final class LaneWindow {
   void committed(int length, long nanos, boolean awaited) {
     fastestNanos = Math.min(fastestNanos, nanos);
     if (nanos > 2 * fastestNanos) {
-      bytes = Math.max(MIN_BYTES, bytes - length / 2);
+      int minBytes = fastestNanos <= QUICK_NANOS ? MIN_BYTES / 2 : MIN_BYTES;
+      bytes = Math.max(minBytes, bytes - length / 2);
     } else if (awaited) {
       bytes = Math.min(MAX_BYTES, bytes + length / 8);
     }

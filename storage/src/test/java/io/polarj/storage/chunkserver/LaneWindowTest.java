@@ -17,6 +17,12 @@ final class LaneWindowTest {
   }
 
   @Test
+  void queueingOnQuickDisksNarrowsTheWindowToOneBlock() {
+    assertThat(afterWritesOf(1, false)).isEqualTo(128 << 10);
+    assertThat(afterWritesOf(3, true)).isEqualTo(64 << 10);
+  }
+
+  @Test
   void distanceWidensTheWindowAndQueueingNarrowsIt() {
     assertThat(afterWritesOf(5, false)).isEqualTo(128 << 10);
     assertThat(afterWritesOf(6, true)).isEqualTo(1 << 20);
