@@ -57,6 +57,40 @@ final class ChunkLossTest {
   }
 
   @Test
+  void lossOfOneRunningVoterOfTwoIsRefusedAndRecommissioningRepairsTheChunk() {
+    ChunkId id = new ChunkId(volume, 0);
+    FakeChunkServers.Group group = bench.servers.group(id);
+    group.voters = voters.subList(0, 2);
+    group.commit++;
+    group.configIndex = group.commit;
+    bench.servers.node(voters.get(2)).replicas.remove(id);
+    int declared = voters.get(1);
+    operator().lost(declared, true);
+    bench.runSeconds(10);
+    assertThatThrownBy(() -> operator().acceptLoss(chunk))
+        .hasMessageContainingAll("[" + declared + "] were declared lost", "ctl recommission");
+    assertThat(bench.servers.inFlight).isEmpty();
+
+    operator().recommission(declared);
+    bench.runSeconds(60);
+    assertThat(operator().chunks("db").getFirst().state()).isEqualTo(ChunkState.HEALTHY);
+  }
+
+  @Test
+  void lossIsAcceptedOnceTheLostNodesHaveStopped() {
+    List<Integer> declared = voters.subList(0, 2);
+    declared.forEach(node -> operator().lost(node, true));
+    for (int node : declared) {
+      assertThatThrownBy(() -> operator().acceptLoss(chunk)).hasMessageContaining("stop them");
+      bench.servers.node(node).up = false;
+      bench.runSeconds(10);
+    }
+    operator().acceptLoss(chunk);
+    bench.runSeconds(60);
+    assertThat(bench.voters(volume, 0)).hasSize(3).doesNotContainAnyElementsOf(declared);
+  }
+
+  @Test
   void chunkWithoutAnyReplicaStaysLost() {
     voters.forEach(bench::loseByOrder);
     bench.runSeconds(10);

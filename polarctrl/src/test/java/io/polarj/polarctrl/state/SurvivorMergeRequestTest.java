@@ -42,6 +42,18 @@ final class SurvivorMergeRequestTest {
   }
 
   @Test
+  void mergeIsRefusedUntilTheLostNodesHaveStopped() {
+    List.of(1, 2, 3).forEach(node -> bench.plane.operator().lost(node, true));
+    bench.runSeconds(10);
+    assertThatThrownBy(this::merge).hasMessageContaining("were declared lost but are running");
+    assertThat(askedNodes()).isEmpty();
+    stop(1, 2, 3);
+    bench.runSeconds(10);
+    assertThat(merge()).hasSize(1);
+    assertThat(askedNodes()).containsExactlyInAnyOrder(4, 5, 6);
+  }
+
+  @Test
   void newPolarCtrlWaitsForTheSurvivorsReports() {
     stop(1, 2, 3);
     bench.restart();

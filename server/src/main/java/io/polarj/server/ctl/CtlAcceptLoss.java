@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.polarctrl.view.ChunkState;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.StartException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Parameters;
           + " (`polarj pfs fsck`), or restore a snapshot or backup."
     })
 final class CtlAcceptLoss extends CtlCommand.Base {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   @Parameters(paramLabel = "CHUNK", description = "Chunk ID from `polarj ctl chunks`, such as 1.0.")
   private String chunk;
 
@@ -46,7 +49,14 @@ final class CtlAcceptLoss extends CtlCommand.Base {
           "nothing was changed: chunk %s has a leader and a majority; see `polarj status`"
               .formatted(chunk));
     }
-    screen.watch(first, accept, CtlViews::chunks, CtlAcceptLoss::serves);
+    String problem =
+        "the surviving replica has not taken over yet, and cannot while a lost ChunkServer keeps its"
+            + " leader in place; stop the lost ChunkServers, check `polarj status`, and retry";
+    screen.watch(
+        first,
+        accept,
+        CtlViews::chunks,
+        Repeat.within(TIMEOUT, System::nanoTime, CtlAcceptLoss::serves, problem));
     return 0;
   }
 

@@ -3,6 +3,7 @@ package io.polarj.server.ctl;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.config.StartException;
+import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
       "Exits with 1 if there is nothing to merge."
     })
 final class CtlMergeSurvivors extends CtlCommand.Base {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String PATH = "/v1/merge-survivors";
 
   @Override
@@ -26,8 +28,14 @@ final class CtlMergeSurvivors extends CtlCommand.Base {
           "nothing was merged: PolarCtrl knows no chunk without a majority. It notices a loss"
               + " after 5 s; see `polarj status`");
     }
+    String problem =
+        "some chunks are not merged yet; check that the survivors reach each other and that the"
+            + " lost ChunkServers are stopped, and retry";
     screen.watch(
-        first, () -> ctrl.post(PATH, Map.of()), CtlMergeSurvivors::progress, JsonNode::isEmpty);
+        first,
+        () -> ctrl.post(PATH, Map.of()),
+        CtlMergeSurvivors::progress,
+        Repeat.within(TIMEOUT, System::nanoTime, JsonNode::isEmpty, problem));
     return 0;
   }
 

@@ -1,11 +1,13 @@
 package io.polarj.server.ctl;
 
 import io.polarj.server.config.StartException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -41,6 +43,20 @@ final class Repeat {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted", e);
     }
+  }
+
+  /** Adds a deadline to a condition: if it is still false after the timeout, it throws. */
+  static <T> Predicate<T> within(
+      Duration timeout, LongSupplier nanoTime, Predicate<T> last, String problem) {
+    long deadline = nanoTime.getAsLong() + timeout.toNanos();
+    return value -> {
+      boolean done = last.test(value);
+      if (!done && nanoTime.getAsLong() - deadline >= 0) {
+        throw new StartException(
+            "timed out after %d s: %s".formatted(timeout.toSeconds(), problem));
+      }
+      return done;
+    };
   }
 
   private static <T> void once(Supplier<T> step, Predicate<T> last, CompletableFuture<T> result) {

@@ -4,17 +4,20 @@ import io.polarj.platform.net.Address;
 import io.polarj.polarctrl.protocol.CtrlStatus;
 import io.polarj.polarctrl.protocol.RefusedException;
 import io.polarj.polarctrl.state.node.ChunkHealth;
+import io.polarj.polarctrl.state.node.ReportTable;
 import io.polarj.polarctrl.state.volume.ControlParts;
 import io.polarj.polarctrl.store.OrphanedReplica;
 import io.polarj.polarctrl.store.StoreChange;
 import io.polarj.storage.protocol.AcceptLoss;
 import io.polarj.storage.protocol.ChunkId;
 import io.polarj.storage.protocol.ChunkReport;
+import io.polarj.storage.protocol.ChunkRole;
 import io.polarj.storage.protocol.ControlReply;
 import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageMessage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -61,6 +64,10 @@ public final class ChunkLoss {
     if (found.majorityHealthy()) {
       throw refusal("chunk " + chunk + " has a majority of its replicas; wait for its leader");
     }
+    Optional<String> serving = refusalIfStillServing(found, nowNanos);
+    if (serving.isPresent()) {
+      throw refusal(serving.get());
+    }
     List<Integer> pending =
         found.voters().stream()
             .filter(node -> !found.healthy().contains(node) && !found.lost().contains(node))
@@ -83,6 +90,32 @@ public final class ChunkLoss {
         chunk,
         best,
         found.lost());
+  }
+
+  /**
+   * A running node keeps voting after it was declared lost. If such nodes complete a leader's
+   * majority, the replicas answer BUSY to a forced configuration for as long as those nodes run.
+   */
+  Optional<String> refusalIfStillServing(ChunkHealth.Assessment found, long nowNanos) {
+    if (found.leader() == null || found.majorityHealthy()) {
+      return Optional.empty();
+    }
+    List<Integer> running =
+        found.lost().stream().filter(node -> running(found.chunk(), node, nowNanos)).toList();
+    if ((found.healthy().size() + running.size()) * 2 <= found.voters().size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("chunk %s still has a leader, because nodes %s were declared lost but are running; run"
+                + " `polarj ctl recommission NODE`, which loses no write, or stop them and retry")
+            .formatted(found.chunk(), running));
+  }
+
+  private boolean running(ChunkId chunk, int node, long nowNanos) {
+    ReportTable.Replica replica = parts.reports().replica(chunk, node);
+    return parts.nodes().responds(node, nowNanos)
+        && replica != null
+        && replica.report().role() != ChunkRole.FAILED;
   }
 
   /** Asks the best of these nodes to continue alone, and returns it. */

@@ -13,6 +13,7 @@ import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.StorageMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -54,8 +55,11 @@ public final class SurvivorMerge {
     }
     for (ChunkId chunk : parts.volumes().chunksNeedingMajority(nowNanos)) {
       ChunkHealth.Assessment found = parts.volumes().assess(chunk, nowNanos);
+      Optional<String> serving = losses.refusalIfStillServing(found, nowNanos);
       if (found.changeable()) {
         refusals.remove(chunk);
+      } else if (serving.isPresent()) {
+        obstacles.add(serving.get());
       } else if (found.voters().stream()
           .anyMatch(node -> parts.volumes().reportIsDue(node, nowNanos))) {
         pending.add(chunk);
