@@ -92,9 +92,18 @@ public final class StatisticsRefresher implements AutoCloseable {
 
   /**
    * Runs one round. If a table fails, the others are refreshed before its error is thrown. Once the
-   * cold store has failed, the round skips the tables that need it.
+   * cold store has failed, the round skips the tables that need it. Full storage ends the round
+   * without an error.
    */
   public void refresh(boolean enabledByDefault, long nowMillis) {
+    try {
+      refreshTables(enabledByDefault, nowMillis);
+    } catch (EngineException.NoSpace e) {
+      LOG.debug("the statistics are refreshed once there is free space", e);
+    }
+  }
+
+  private void refreshTables(boolean enabledByDefault, long nowMillis) {
     RuntimeException failure = null;
     boolean coldStoreFailed = false;
     List<TableDef> all = thread.stopping() ? List.of() : allTables();

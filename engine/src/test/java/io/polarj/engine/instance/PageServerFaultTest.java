@@ -11,6 +11,7 @@ import io.polarj.engine.logservice.LogExport;
 import io.polarj.engine.logservice.LogStorage;
 import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.storage.LogCluster;
 import io.polarj.engine.storage.LogCluster.Host;
 import io.polarj.pfs.file.OpenMode;
@@ -132,6 +133,9 @@ class PageServerFaultTest {
         return true;
       }
     });
+    TableDef unanalyzed = engine.catalog().table(Fixture.SCHEMA, "kept");
+    engine.jobs().statisticsRefresher().refresh(true, 0);
+    assertThat(engine.statistics().of(unanalyzed)).isNull();
 
     engine.dropTable(Fixture.SCHEMA, "t", 5);
     for (Host server : servers) {
@@ -145,6 +149,8 @@ class PageServerFaultTest {
 
     awaitThat(() -> !engine.kernel().throttle().refusesNewWork());
     kept.putAll(200, 1000, 0);
+    engine.jobs().statisticsRefresher().refresh(true, 0);
+    assertThat(engine.statistics().of(unanalyzed)).isNotNull();
     awaitStored();
     Eviction.evictAll(engine.kernel().pool());
     assertThat(kept.contents()).hasSize(200);
