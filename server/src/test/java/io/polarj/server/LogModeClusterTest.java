@@ -10,6 +10,8 @@ import io.polarj.platform.net.Address;
 import io.polarj.server.admin.CtlClient;
 import io.polarj.server.cluster.Cluster;
 import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.config.InstanceDirectory;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.embedded.EmbeddedPolarJ;
 import io.polarj.server.standby.StandbySetup;
@@ -17,11 +19,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +151,41 @@ class LogModeClusterTest {
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
     assertThatThrownBy(() -> EmbeddedPolarJ.start(data))
         .hasMessageContaining("the cluster has storage.mode = log");
+  }
+
+  @Test
+  void pageServersLeaveTheHeadroomOfOtherInstances() throws Exception {
+    Path data = configure("data", LOG_MODE);
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data);
+        SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
+      sql.run(
+          "CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, note MEDIUMTEXT)",
+          "CREATE TABLE dropped (id INT PRIMARY KEY)");
+      Files.createDirectories(new InstanceDirectory(data, "shop").path());
+      Path headroom = KnownDisks.diskFile(data, 1).resolveSibling("headroom");
+      PrivateFiles.write(headroom, 8 * Files.getFileStore(data).getTotalSpace() + "\n");
+
+      String insert = "INSERT INTO t (note) VALUES (REPEAT('x', 50000))";
+      AtomicInteger rows = new AtomicInteger();
+      await()
+          .atMost(LIMIT)
+          .until(() -> {
+            try (Statement statement = sql.connection().createStatement()) {
+              statement.execute(insert);
+              rows.incrementAndGet();
+              return false;
+            } catch (SQLException e) {
+              assertThat(e.getErrorCode()).isEqualTo(1114);
+              assertThat(e.getMessage()).contains("page servers: their disks are full");
+              return true;
+            }
+          });
+      sql.run("DROP TABLE dropped");
+
+      Files.delete(headroom);
+      await().atMost(LIMIT).untilAsserted(() -> sql.run(insert));
+      assertThat(sql.run(CHECKSUM)).startsWith((rows.get() + 1) + " ");
+    }
   }
 
   private void assertRestoresIntoLogMode(String target, String rows) throws Exception {

@@ -32,9 +32,10 @@ public final class FilePageStore implements PageStore, AutoCloseable {
    * Opens the store in a directory of its own, or creates an empty one with that checkpoint.
    * Blocks.
    */
-  public FilePageStore(EventLoop loop, FileSystem directory, Checkpoint ifNew) throws IOException {
+  public FilePageStore(EventLoop loop, FileSystem directory, PageQuota quota, Checkpoint ifNew)
+      throws IOException {
     this.loop = loop;
-    this.files = new PageFiles(directory, ifNew);
+    this.files = new PageFiles(directory, quota, ifNew);
   }
 
   @Override

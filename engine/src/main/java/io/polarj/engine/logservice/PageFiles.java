@@ -40,6 +40,7 @@ final class PageFiles implements AutoCloseable {
   private static final int MAX_OPEN_FILES = 256;
 
   private final FileSystem files;
+  private final PageQuota quota;
   private final SealedFile state;
   private final SealedFile doublewrite;
   private final NavigableMap<Long, byte[]> unstored = new ConcurrentSkipListMap<>();
@@ -55,8 +56,9 @@ final class PageFiles implements AutoCloseable {
   private boolean doublewritten;
 
   /** Opens the store, or creates an empty one with the given checkpoint. */
-  PageFiles(FileSystem files, PageStore.Checkpoint ifNew) throws IOException {
+  PageFiles(FileSystem files, PageQuota quota, PageStore.Checkpoint ifNew) throws IOException {
     this.files = files;
+    this.quota = quota;
     state = new SealedFile(files, "/checkpoint");
     doublewrite = new SealedFile(files, "/doublewrite");
     if (!files.exists(DIRECTORY)) {
@@ -109,6 +111,9 @@ final class PageFiles implements AutoCloseable {
     if (doublewritten || unstored.size() >= DOUBLEWRITE_PAGES) {
       flush();
     }
+    if (!map.isStored(pageId)) {
+      quota.claim(PageLayout.PAGE_BYTES);
+    }
     unstored.put(pageId, page);
     map.add(pageId);
   }
@@ -132,8 +137,7 @@ final class PageFiles implements AutoCloseable {
 
   /** See {@link PageStore#discard}. */
   void discard(Set<Integer> droppedSpaceIds) throws IOException {
-    PageMap nextMap = map.without(droppedSpaceIds);
-    exclusively(() -> map = nextMap);
+    shrinkTo(map.without(droppedSpaceIds));
     unstored.keySet().removeIf(pageId -> droppedSpaceIds.contains(PageId.space(pageId)));
     remove(droppedSpaceIds);
   }
@@ -173,8 +177,13 @@ final class PageFiles implements AutoCloseable {
 
   private void commit(PageStore.Checkpoint next, PageMap nextMap) throws IOException {
     storeState(next, nextMap);
-    exclusively(() -> map = nextMap);
+    shrinkTo(nextMap);
     checkpoint = next;
+  }
+
+  private void shrinkTo(PageMap nextMap) throws IOException {
+    quota.release((map.count() - nextMap.count()) * PageLayout.PAGE_BYTES);
+    exclusively(() -> map = nextMap);
   }
 
   private void storeState(PageStore.Checkpoint next, PageMap nextMap) throws IOException {

@@ -9,6 +9,7 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.logstore.page.PageStore;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
+import io.polarj.platform.disk.NoSpaceException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
@@ -37,12 +38,14 @@ class PageFilesTest {
     for (long seed = 1; seed <= 30; seed++) {
       Random random = new Random(seed * 1_000_003);
       FaultyFileSystem disk = new FaultyFileSystem();
-      PageFiles files = new PageFiles(disk, PageStore.Checkpoint.EMPTY);
+      PageFiles files = new PageFiles(disk, new CountingQuota(), PageStore.Checkpoint.EMPTY);
       NavigableMap<Long, Long> writes = new TreeMap<>();
       disk.failAt(disk.changes() + 1 + random.nextInt(400));
       assertThatThrownBy(() -> write(disk, files, random, writes)).isInstanceOf(IOException.class);
 
-      PageFiles after = new PageFiles(disk.afterPowerLoss(random), PageStore.Checkpoint.EMPTY);
+      PageFiles after =
+          new PageFiles(
+              disk.afterPowerLoss(random), new CountingQuota(), PageStore.Checkpoint.EMPTY);
       long checkpoint = after.checkpoint().lsn();
       Map<Long, Long> stored = new TreeMap<>();
       writes.headMap(checkpoint, true).forEach((version, pageId) -> stored.put(pageId, version));
@@ -62,6 +65,37 @@ class PageFilesTest {
               .isGreaterThanOrEqualTo(stored.getOrDefault(pageId, 0L));
         }
         assertThat(version == 0 || after.list(pageId, Long.MAX_VALUE, 1).contains(pageId)).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void quotaRefusesOnlyNewPagesAndRegainsDroppedOnes() throws IOException {
+    int maxPages = 20;
+    Random random = new Random(1);
+    CountingQuota quota = new CountingQuota();
+    quota.limitBytes = (long) maxPages * PageLayout.PAGE_BYTES;
+    Map<Long, byte[]> expected = new TreeMap<>();
+    try (PageFiles files =
+        new PageFiles(new FaultyFileSystem(), quota, PageStore.Checkpoint.EMPTY)) {
+      for (long version = 1; version <= 1000; version++) {
+        int spaceId = 20 + random.nextInt(3);
+        long pageId = PageId.of(spaceId, random.nextInt(12));
+        byte[] page = page(version);
+        if (version % 50 == 0) {
+          if (random.nextBoolean()) {
+            files.discard(Set.of(spaceId));
+          }
+          files.checkpoint(new PageStore.Checkpoint(version, true), Set.of(spaceId));
+          expected.keySet().removeIf(id -> PageId.space(id) == spaceId);
+        } else if (expected.size() < maxPages || expected.containsKey(pageId)) {
+          files.write(pageId, page);
+          expected.put(pageId, page);
+        } else {
+          assertThatThrownBy(() -> files.write(pageId, page)).isInstanceOf(NoSpaceException.class);
+        }
+        assertThat(files.read(pageId).orElse(null)).isEqualTo(expected.get(pageId));
+        assertThat(quota.usedBytes).isEqualTo((long) expected.size() * PageLayout.PAGE_BYTES);
       }
     }
   }

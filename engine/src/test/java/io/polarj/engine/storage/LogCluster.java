@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.logservice.CountingQuota;
 import io.polarj.engine.logservice.FilePageStore;
 import io.polarj.engine.logservice.LogDirectory;
 import io.polarj.engine.logservice.LogServiceSettings;
@@ -188,7 +189,9 @@ public final class LogCluster implements TestStorage, LogDirectory {
         server.useGrant(next);
       } else if (network != null && next.layout().pageServers().contains(member)) {
         try {
-          store = new FilePageStore(loop, files, PageStore.Checkpoint.ofNewMember(next));
+          store =
+              new FilePageStore(
+                  loop, files, new CountingQuota(), PageStore.Checkpoint.ofNewMember(next));
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }

@@ -55,6 +55,13 @@ final class FileAccount {
     return true;
   }
 
+  /** The bulk data that would be admitted, less a margin of a quarter of the share. */
+  synchronized long spareBytes(Terms terms, long freeBytes) {
+    long share = terms.shareBytes(LocalSpace.Use.BULK);
+    long allowed = share + Math.max(freeBytes - terms.keptBytes(), -spentBytes);
+    return Math.min(allowed, freeBytes - terms.lastBytes()) - share / 4;
+  }
+
   synchronized void release(long bytes) {
     spentBytes = Math.max(0, spentBytes - bytes);
   }

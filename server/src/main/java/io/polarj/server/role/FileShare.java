@@ -6,12 +6,14 @@ import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.KnownDisks;
+import io.polarj.server.config.LogMemberSpec;
 import io.polarj.server.config.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,24 +30,49 @@ public final class FileShare implements LocalSpace.Limit {
 
   private final Path data;
   private final ClusterIdentity cluster;
-  private final boolean isNode;
+  private final IntSupplier sharers;
   private final Map<Object, FileAccount> accounts = new ConcurrentHashMap<>();
   private Map<Object, FileAccount.Terms> terms = Map.of();
   private long readNanos = System.nanoTime() - REFRESH_NANOS;
 
-  private FileShare(Path data, ClusterIdentity cluster, boolean isNode) {
+  private FileShare(Path data, ClusterIdentity cluster, IntSupplier sharers) {
     this.data = data;
     this.cluster = cluster;
-    this.isNode = isNode;
+    this.sharers = sharers;
   }
 
   public static LocalSpace.Registration imposeOnNode(Path data, ClusterIdentity cluster) {
-    return LocalSpace.impose(new FileShare(data, cluster, true));
+    return LocalSpace.impose(new FileShare(data, cluster, () -> nodesPerHost(data)));
   }
 
   /** For a process without a node. With a share, a command would get a new one on each run. */
   public static LocalSpace.Registration imposeCommonSpace(Path data, ClusterIdentity cluster) {
-    return LocalSpace.impose(new FileShare(data, cluster, false));
+    return LocalSpace.impose(new FileShare(data, cluster, () -> 0));
+  }
+
+  /**
+   * A host's page servers divide a share of their own. The limit of their process does not suit
+   * them: without a node, it is absent or lets a neighbour's temporary files stop the database.
+   */
+  static FileShare ofPageServer(Path data, ClusterIdentity cluster) {
+    long servers =
+        LogMemberSpec.local(cluster).stream()
+            .filter(member -> member.kind() == LogMemberSpec.Kind.PAGESERVER)
+            .count();
+    return new FileShare(data, cluster, () -> (int) servers);
+  }
+
+  /** See {@link FileAccount#spareBytes}. Without a limit, it is {@link Long#MAX_VALUE}. */
+  long spareBytes(Path directory) {
+    Object fileSystem = DiskSizing.fileSystem(directory);
+    FileAccount.Terms division = terms().get(fileSystem);
+    return division == null
+        ? Long.MAX_VALUE
+        : account(fileSystem).spareBytes(division, directory.toFile().getUsableSpace());
+  }
+
+  private FileAccount account(Object fileSystem) {
+    return accounts.computeIfAbsent(fileSystem, _ -> new FileAccount());
   }
 
   @Override
@@ -60,9 +87,7 @@ public final class FileShare implements LocalSpace.Limit {
       return;
     }
     long free = directory.toFile().getUsableSpace();
-    if (!accounts
-        .computeIfAbsent(fileSystem, _ -> new FileAccount())
-        .admit(division, free, bytes, use)) {
+    if (!account(fileSystem).admit(division, free, bytes, use)) {
       throw new NoSpaceException(
           "'%s' has used up its share of the file system of %s, which has %s free and keeps the last %s for all instances; write less, free space there, or use a directory on another file system"
               .formatted(
@@ -112,14 +137,14 @@ public final class FileShare implements LocalSpace.Limit {
         headroom.merge(DiskSizing.fileSystem(place), bytes, Long::sum);
       }
     }
-    int processes = isNode ? nodesPerHost() : 0;
+    int processes = sharers.getAsInt();
     Map<Object, FileAccount.Terms> found = new HashMap<>();
     headroom.forEach((fileSystem, bytes) ->
         found.put(fileSystem, new FileAccount.Terms(bytes, instances, processes)));
     return found;
   }
 
-  private int nodesPerHost() {
+  private static int nodesPerHost(Path data) {
     return InstanceDirectory.at(data)
         .flatMap(InstanceDirectory::read)
         .map(record ->

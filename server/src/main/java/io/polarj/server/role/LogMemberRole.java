@@ -86,7 +86,10 @@ public final class LogMemberRole implements Role {
             settings,
             CtrlLogDirectory.settings(cluster, settings),
             this::fail);
-    data = isLogNode ? new LogNodeData(context) : new PageServerData(context);
+    data =
+        isLogNode
+            ? new LogNodeData(context)
+            : new PageServerData(context, () -> FileShare.ofPageServer(dataDirectory, cluster));
     directory = new CtrlLogDirectory(new PolarCtrlClient(loop, network, cluster.polarCtrl()), 0);
     worker =
         Executors.newSingleThreadScheduledExecutor(

@@ -1,6 +1,7 @@
 package io.polarj.server.role;
 
 import io.polarj.engine.logservice.FilePageStore;
+import io.polarj.engine.logservice.PageQuota;
 import io.polarj.engine.logservice.RedoPageFormat;
 import io.polarj.logstore.page.PageServer;
 import io.polarj.logstore.page.PageStore;
@@ -9,6 +10,8 @@ import io.polarj.logstore.protocol.Member;
 import io.polarj.logstore.protocol.PageMessage;
 import io.polarj.pfs.file.FileSystem;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.disk.LocalSpace;
+import io.polarj.platform.disk.NoSpaceException;
 import io.polarj.platform.disk.PrivateFiles;
 import io.polarj.platform.net.Link;
 import io.polarj.platform.net.Message;
@@ -20,16 +23,33 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A page server on the directory {@code store}. It starts once a grant names it. */
 final class PageServerData implements LogMemberData {
+  private record Quota(FileShare share, Path directory) implements PageQuota {
+    @Override
+    public void claim(long bytes) throws NoSpaceException {
+      share.claim(directory, bytes, LocalSpace.Use.BULK);
+    }
+
+    @Override
+    public void release(long bytes) {
+      share.release(directory, bytes);
+    }
+  }
+
   private final Context context;
+  private final Supplier<FileShare> newShare;
+  private volatile FileShare share;
   private FileSystem files;
   private FilePageStore store;
   private volatile PageServer server;
 
-  PageServerData(Context context) {
+  PageServerData(Context context, Supplier<FileShare> newShare) {
     this.context = context;
+    this.newShare = newShare;
+    share = newShare.get();
   }
 
   @Override
@@ -49,6 +69,7 @@ final class PageServerData implements LogMemberData {
   @Override
   public void create(long id) throws IOException {
     PrivateFiles.createDirectories(root());
+    share = newShare.get(); // Erased pages no longer count.
   }
 
   @Override
@@ -63,7 +84,12 @@ final class PageServerData implements LogMemberData {
       return;
     }
     files = new LocalFileSystem(root(), false);
-    store = new FilePageStore(context.loop(), files, PageStore.Checkpoint.ofNewMember(grant));
+    store =
+        new FilePageStore(
+            context.loop(),
+            files,
+            new Quota(share, root()),
+            PageStore.Checkpoint.ofNewMember(grant));
     server =
         context.onLoop(() -> {
           PageServer started =
@@ -105,7 +131,10 @@ final class PageServerData implements LogMemberData {
     boolean seeded = status.storedLsn() != PageMessage.NO_LSN;
     String state = seeded ? ServiceInfo.SERVING : Progress.STARTING;
     File disk = root().toFile();
-    long spareBytes = DiskHeadroom.ofDisk(disk.getTotalSpace(), disk.getUsableSpace());
+    long spareBytes =
+        Math.min(
+            DiskHeadroom.ofDisk(disk.getTotalSpace(), disk.getUsableSpace()),
+            share.spareBytes(root()));
     return new Progress(
         status.outOfSpace() ? ServiceInfo.OUT_OF_SPACE : state,
         Math.max(0, status.storedLsn()),

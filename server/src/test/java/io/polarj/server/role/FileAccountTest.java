@@ -21,7 +21,11 @@ final class FileAccountTest {
     long held;
 
     boolean write(FileAccount.Terms terms, long bytes, Use use) {
+      long announced = account.spareBytes(terms, free) + terms.shareBytes(Use.BULK) / 4;
       boolean admitted = account.admit(terms, free, bytes, use);
+      if (use == Use.BULK) {
+        assertThat(admitted).isEqualTo(bytes <= announced);
+      }
       if (admitted) {
         held += bytes;
         free -= bytes;
