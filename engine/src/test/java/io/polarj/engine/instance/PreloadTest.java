@@ -65,6 +65,7 @@ class PreloadTest {
   @Test
   void preloadingPausesAfterAReadDuringWhichASessionHasMissed() {
     Duration read = Duration.ofMillis(40);
+    engine.diagnostics().purgeNow(); // In the background, it would read some of the cold pages.
     BufferPool pool = engine.kernel().pool();
     long[] cold =
         Arrays.stream(saved.pageIds()).filter(id -> !pool.isCached(id)).sorted().toArray();
