@@ -449,7 +449,7 @@ class ArchitectureTest {
             // Identifiers that need only differ from those of an earlier run.
             "ControlPlane|DatabaseNode|ProxyRole|LogMemberRole|PolarSwitchRole|StagedFile",
             // Dates that other systems define: certificates, and HTTP's Retry-After.
-            "ClusterTrust|Certificates|CertsCommand|GeneratedCertificate|NodeReport|S3Failure",
+            "ClusterTrust|CertificateBuilder|CertsCommand|GeneratedCertificate|NodeReport|S3Failure",
             // Schedules and hourly limits, which follow the clock and remove no data.
             "EventScheduler|EventRun|BackupScheduler|StatisticsRefresher|AccountUsage|StatementQuota",
             // The expiry of passwords, which follows the calendar as in MySQL.
