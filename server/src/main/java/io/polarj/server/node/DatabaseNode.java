@@ -55,6 +55,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseNode.class);
   private static final Duration START_LIMIT = Duration.ofMinutes(5);
   private static final long MAINTENANCE_MILLIS = 500;
+  private static final long CLEANUP_DELAY_MILLIS = 500;
 
   private final NodeEnvironment node;
   private final String name;
@@ -81,6 +82,9 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   private volatile WriterLease granted;
 
   private volatile PromotionTimes times;
+
+  /** Completes when the cleanup of the last term may begin. */
+  private volatile CompletableFuture<Void> cleanupDue = CompletableFuture.completedFuture(null);
 
   private DatabaseNode(NodeEnvironment node, Network network) {
     this.node = node;
@@ -308,7 +312,11 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
     }
   }
 
-  /** Completes {@code halted} before the cleanup, which the successor need not wait for. */
+  /**
+   * Completes {@code halted} before the cleanup, which the successor need not wait for. After a
+   * switchover, the cleanup would take processors from a successor on this host while the writers
+   * wait. It is therefore delayed, unless this node stops or is appointed again.
+   */
   private void endTerm(boolean drain, CompletableFuture<Void> halted) {
     WriterTerm old = term;
     if (granted != null) {
@@ -319,7 +327,11 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
       attempt("stop writing", () -> old.halt(drain));
     }
     term = null;
+    cleanupDue = new CompletableFuture<>();
     halted.complete(null);
+    if (drain && !stopping && agent.hostMembers().size() > 1) {
+      cleanupDue.completeOnTimeout(null, CLEANUP_DELAY_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
     if (old != null) {
       attempt("release the volume", old::abandon);
     }
@@ -364,6 +376,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
       if (stopping) {
         return CompletableFuture.failedFuture(new IllegalStateException("the node is stopping"));
       }
+      cleanupDue.complete(null);
       times = new PromotionTimes(node.loop().clock(), replica.progress().heardAtNanos());
       return WriterLease.acquire(node.loop(), polarCtrl, volumeId, name, true, afterEpoch, () -> {})
           .thenApply(lease -> {
@@ -425,6 +438,7 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
   @Override
   public void close() {
     stopping = true;
+    cleanupDue.complete(null);
     caches.close();
     if (ready.state() == Future.State.SUCCESS) {
       attempt(
