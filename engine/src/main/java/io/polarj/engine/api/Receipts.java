@@ -11,10 +11,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface Receipts {
   int MAX_CONTENT_BYTES = 16 * 1024;
+  int SMALL_CONTENT_BYTES = 512;
 
   sealed interface Lookup {}
 
-  /** A commit of a session's command. The engine does not interpret the content. */
+  /**
+   * A commit of a session's command. The engine does not interpret the content, but may replace one
+   * of over {@link #SMALL_CONTENT_BYTES} with an empty one.
+   */
   record Receipt(long session, long command, byte[] content) implements Lookup {}
 
   enum Missing implements Lookup {

@@ -1,5 +1,6 @@
 package io.polarj.engine.trx;
 
+import io.polarj.engine.api.Receipts;
 import io.polarj.engine.api.Receipts.Lookup;
 import io.polarj.engine.api.Receipts.Missing;
 import io.polarj.engine.api.Receipts.Receipt;
@@ -27,6 +28,9 @@ public final class ReceiptTable {
   /** The table shares a redo group with the transaction state and the DDL locks. */
   static final int MAX_BYTES = 256 * 1024;
 
+  /** Beyond this, the oldest large contents are dropped, so that they displace no outcome. */
+  private static final int MAX_LARGE_BYTES = MAX_BYTES / 2;
+
   /** Counted from the commit, or from the recovery that found it. */
   static final Duration RETENTION = Duration.ofMinutes(10);
 
@@ -44,7 +48,11 @@ public final class ReceiptTable {
   /** By session, in LSN order. */
   private final SequencedMap<Long, Entry> entries = new LinkedHashMap<>();
 
+  /** The entries with a large content, in the same order. */
+  private final SequencedMap<Long, Entry> large = new LinkedHashMap<>();
+
   private int bytes;
+  private int largeBytes;
   private long horizonLsn;
   private boolean stateRecovered;
 
@@ -58,6 +66,13 @@ public final class ReceiptTable {
     Entry entry = new Entry(receipt, lsn, nanoTime.getAsLong());
     entries.put(receipt.session(), entry);
     bytes += entry.bytes();
+    if (receipt.content().length > Receipts.SMALL_CONTENT_BYTES) {
+      large.put(receipt.session(), entry);
+      largeBytes += entry.bytes();
+    }
+    while (largeBytes > MAX_LARGE_BYTES) {
+      dropOldestContent();
+    }
     while (bytes > MAX_BYTES) {
       discardOldest();
     }
@@ -67,7 +82,16 @@ public final class ReceiptTable {
     Entry entry = entries.remove(session);
     if (entry != null) {
       bytes -= entry.bytes();
+      largeBytes -= large.remove(session) == null ? 0 : entry.bytes();
     }
+  }
+
+  private void dropOldestContent() {
+    Entry oldest = large.pollFirstEntry().getValue();
+    Receipt bare = new Receipt(oldest.receipt.session(), oldest.receipt.command(), new byte[0]);
+    entries.put(bare.session(), new Entry(bare, oldest.lsn, oldest.addedNanos));
+    largeBytes -= oldest.bytes();
+    bytes -= oldest.receipt.content().length;
   }
 
   private void discardOldest() {
@@ -132,7 +156,9 @@ public final class ReceiptTable {
 
   private void restore(byte[] state) {
     entries.clear();
+    large.clear();
     bytes = 0;
+    largeBytes = 0;
     horizonLsn = LogicalPayload.field(state, 0);
     stateRecovered = true;
     ByteBuffer in = ByteBuffer.wrap(state).order(ByteOrder.LITTLE_ENDIAN).position(Long.BYTES);

@@ -21,14 +21,12 @@ final class ReceiptTableTest {
   private long nanos;
   private final ReceiptTable table = new ReceiptTable(() -> nanos);
 
-  /** Only the runs with large receipts or long pauses may lose any. */
+  /** Only the runs with long pauses may lose any. */
   @Test
   void aPrimaryAndItsSuccessorNeverGiveAWrongOutcome() {
     for (int seed = 0; seed < 20; seed++) {
       assertThat(unknownOutcomes(seed, 50, 1)).as("seed %d", seed).isZero();
-      assertThat(unknownOutcomes(seed, Receipts.MAX_CONTENT_BYTES, 1))
-          .as("seed %d", seed)
-          .isPositive();
+      assertThat(unknownOutcomes(seed, Receipts.MAX_CONTENT_BYTES, 1)).as("seed %d", seed).isZero();
       assertThat(unknownOutcomes(seed, 50, ReceiptTable.RETENTION.toNanos() / 50))
           .as("seed %d", seed)
           .isPositive();
@@ -43,7 +41,7 @@ final class ReceiptTableTest {
     for (long lsn = 1; lsn < 500; lsn++, nanos += stepNanos) {
       long session = random.nextInt(200);
       primary.release(session);
-      byte[] content = random.nextBoolean() ? new byte[random.nextInt(maxContentBytes)] : null;
+      byte[] content = random.nextBoolean() ? new byte[random.nextInt(1, maxContentBytes)] : null;
       latest.put(session, new Command(lsn, lsn - 1, content));
       if (content != null) {
         random.nextBytes(content);
@@ -69,6 +67,10 @@ final class ReceiptTableTest {
       Lookup found = checked.find(entry.getKey(), command.number(), command.afterLsn());
       if (found == Missing.UNKNOWN) {
         unknown++;
+      } else if (found instanceof Receipt bare && bare.content().length == 0) {
+        assertThat(command.committed())
+            .as("seed %d", seed)
+            .hasSizeGreaterThan(Receipts.SMALL_CONTENT_BYTES);
       } else {
         assertThat(found instanceof Receipt receipt ? receipt.content() : null)
             .as("seed %d", seed)
@@ -76,6 +78,18 @@ final class ReceiptTableTest {
       }
     }
     return unknown;
+  }
+
+  @Test
+  void tooManyReceiptsHideTheOldestOutcomes() {
+    for (int i = 1; i <= 1000; i++) {
+      table.add(new Receipt(i, 1, new byte[Receipts.SMALL_CONTENT_BYTES]), i);
+    }
+    Receipt latest = new Receipt(1001, 1, new byte[Receipts.MAX_CONTENT_BYTES]);
+    table.add(latest, 1001);
+    assertThat(table.find(1, 1, 0)).isEqualTo(Missing.UNKNOWN);
+    assertThat(table.find(1001, 1, 1000)).isEqualTo(latest);
+    assertThat(table.checkpoint()).hasSizeLessThanOrEqualTo(Long.BYTES + ReceiptTable.MAX_BYTES);
   }
 
   @Test

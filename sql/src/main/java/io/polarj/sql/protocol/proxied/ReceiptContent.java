@@ -68,6 +68,9 @@ sealed interface ReceiptContent {
   byte[] encode();
 
   static ReceiptContent decode(byte[] bytes) {
+    if (bytes.length == 0) {
+      return Progress.COMPLETE; // The engine has dropped a large result.
+    }
     if (bytes.length == 1) {
       return Progress.values()[bytes[0]];
     }
