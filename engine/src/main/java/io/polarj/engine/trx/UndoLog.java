@@ -395,6 +395,17 @@ public final class UndoLog {
     }
   }
 
+  /** Loads the first of these pages together, as many as the pool allows. */
+  void prefetch(IntStream pages) {
+    Mtr mtr = reading();
+    try {
+      int limit = Math.min(LOADED_TOGETHER, mtr.prefetchLimit());
+      mtr.loadAll(pages.limit(limit).sorted().mapToLong(no -> PageId.of(spaceId, no)).toArray());
+    } finally {
+      mtr.commit();
+    }
+  }
+
   /** The record before the position, or null at {@code limit} or at the beginning of the stream. */
   Entry backward(long position, long limit) {
     long at = position;

@@ -63,7 +63,9 @@ public final class UndoSegments {
     UndoSegments segments = new UndoSegments(log);
     long maxTrxId = 0;
     List<Loser> losers = new ArrayList<>();
-    for (long[] entry : segments.readDirectory(directoryPage)) {
+    List<long[]> entries = segments.readDirectory(directoryPage);
+    log.prefetch(entries.stream().mapToInt(entry -> (int) entry[2]));
+    for (long[] entry : entries) {
       UndoSegment segment = segments.openSegment(entry);
       segments.segments.add(segment);
       maxTrxId = Math.max(maxTrxId, segments.recoverTail(segment, losers));
