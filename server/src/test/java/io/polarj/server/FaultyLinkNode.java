@@ -10,6 +10,8 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.polarj.binlog.MysqlBinlogFormat;
 import io.polarj.engine.api.LogPosition;
@@ -52,11 +54,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,6 +88,7 @@ final class FaultyLinkNode implements AutoCloseable {
   private final ProxyServer proxy;
   private final AtomicInteger framesBeforeFault = new AtomicInteger(-1);
   private final AtomicLong engineNanos = new AtomicLong();
+  private final Deque<Channel> accepted = new ConcurrentLinkedDeque<>();
   private volatile Fault fault = Fault.BROKEN_LINK;
   private volatile CompletableFuture<Void> recovery = CompletableFuture.completedFuture(null);
   private volatile PrimaryEngine engine;
@@ -111,7 +116,12 @@ final class FaultyLinkNode implements AutoCloseable {
     server = serve(engine);
     LinkServer links = new LinkServer(() -> server, () -> server, () -> LogPosition.NONE);
     Channel listener =
-        Listeners.UNIX.open("links", link -> links.serve(link, List.of(new Breaker())));
+        Listeners.UNIX.open(
+            "links",
+            link -> {
+              accepted.add(link);
+              links.serve(link, List.of(new Breaker()));
+            });
     acceptor.register(listener).syncUninterruptibly();
     listener.bind(new DomainSocketAddress("\0polarj/link/" + address)).syncUninterruptibly();
     proxy.listen("127.0.0.1", port);
@@ -161,6 +171,11 @@ final class FaultyLinkNode implements AutoCloseable {
   void failAfter(int frames, Fault kind) {
     fault = kind;
     framesBeforeFault.set(frames);
+  }
+
+  /** Bypasses the channel, whose event loop does not run while its statement waits. */
+  void breakNewestLink() throws IOException {
+    new Socket(((UnixChannel) accepted.getLast()).fd().intValue()).shutdown();
   }
 
   /** Returns whether the fault has happened. */

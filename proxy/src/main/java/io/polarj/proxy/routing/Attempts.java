@@ -28,7 +28,10 @@ final class Attempts {
   /** Whether the latest attempt can commit without another word from the proxy. */
   private boolean mayCommit;
 
-  private boolean sideEffect;
+  /** Whether an attempt may have had an effect that no receipt or known file reveals. */
+  private boolean untraceable;
+
+  private boolean nestedEffect;
   private @Nullable Backend lostPrimary;
   private int lostPrimaries;
   private long firstLossNanos;
@@ -61,20 +64,34 @@ final class Attempts {
     if (others.size() < MAX_EXPORTS) {
       exports = Stream.concat(others.stream(), Stream.of(file)).toList();
     } else {
-      sideEffect = true;
+      nestedEffect = true;
     }
   }
 
-  /** Whether the command is certain to have no effect if the proxy gives it up now. */
-  boolean withoutEffect(boolean runsOnPrimary) {
-    return !(runsOnPrimary && mayCommit)
-        && !inDoubt()
-        && !sideEffect
+  /** Whether the command is certain to have no effect, given that no attempt is running. */
+  boolean withoutEffect() {
+    return !inDoubt()
+        && !untraceable
+        && !nestedEffect
         && exports.stream().noneMatch(FileExport::complete);
   }
 
+  /** The ticket by which a primary finds the outcome of the lost attempts; NONE if it cannot. */
+  Ticket forInquiry() {
+    return untraceable ? Ticket.NONE : new Ticket(number, lostAfter, false, false, false, exports);
+  }
+
   void sideEffectAnnounced() {
-    sideEffect = true;
+    untraceable = true;
+  }
+
+  void nestedEffectAnnounced() {
+    nestedEffect = true;
+  }
+
+  /** Whether a stored program may have done something that a rollback does not undo. */
+  boolean hasNestedEffect() {
+    return nestedEffect;
   }
 
   /** Whether the primary must look for a receipt or a file of an earlier attempt. */
@@ -87,20 +104,26 @@ final class Attempts {
     return !lostAfter.equals(Position.NONE);
   }
 
-  /**
-   * Records the loss of the latest attempt. One primary is retried for up to {@code limitNanos}.
-   */
-  boolean retryAfterLoss(Backend primary, long nowNanos, long limitNanos) {
+  /** Records the loss of the latest attempt. */
+  void lost() {
+    untraceable |= sentAfter.equals(Position.NONE);
     if (mayCommit && !inDoubt() && !sentAfter.equals(Position.NO_COMMITS)) {
       lostAfter = sentAfter;
     }
+  }
+
+  /**
+   * Like {@link #lost}, but allows a retry. One primary is retried for up to {@code limitNanos}.
+   */
+  boolean retryAfterLoss(Backend primary, long nowNanos, long limitNanos) {
+    lost();
     if (primary != lostPrimary) {
       lostPrimary = primary;
       lostPrimaries++;
       firstLossNanos = nowNanos;
     }
-    return !sentAfter.equals(Position.NONE)
-        && !sideEffect
+    return !untraceable
+        && !nestedEffect
         && lostPrimaries < MAX_LOST_PRIMARIES
         && nowNanos - firstLossNanos <= limitNanos;
   }

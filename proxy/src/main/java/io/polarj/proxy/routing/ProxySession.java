@@ -29,8 +29,8 @@ import java.util.function.LongSupplier;
  * <p>A command runs again only if its node said that it had no effect, if it cannot have had a
  * durable one, or with a ticket by which the primary finds the outcome of its earlier {@link
  * Attempts}. The primary also reports a lost transaction to the client. If a node is lost with
- * state that the proxy lacks, or with any other command, the client's connection is closed.
- * Confined to one event loop.
+ * state that the proxy lacks, or with any other command, the client's session ends with a {@link
+ * FinalError}. Confined to one event loop.
  */
 public final class ProxySession {
   static final long OPEN_TIMEOUT_NANOS = 5_000_000_000L;
@@ -42,9 +42,6 @@ public final class ProxySession {
   static final int MAX_BULKY_OPENS = 3;
 
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
-
-  /** A client has this long to take the rows that precede its session's final error. */
-  static final long LINGER_NANOS = 60_000_000_000L;
 
   /** What the proxy knows of a client before its login. {@code sessionKey} is unique, and not 0. */
   public record Client(
@@ -63,15 +60,13 @@ public final class ProxySession {
   private final Router router;
   private final ClientOutput output;
   private final OffloadedRead offloaded;
+  private final SessionEnd end;
   private final OpenTransaction transaction = new OpenTransaction();
   private final ArrayDeque<Packet> queue = new ArrayDeque<>();
   private long connectionId;
   private long commands;
   private int failedBulkyOpens;
   private boolean closed;
-
-  /** Whether the session has closed, but its client has yet to take the final error. */
-  private boolean lingers;
 
   /** Null unless the proxy is stopping. */
   private Drain drain;
@@ -113,6 +108,7 @@ public final class ProxySession {
     legs = new Legs(io, store);
     router = new Router(backends, legs, store, clock);
     output = new ClientOutput(io, client.memory());
+    end = new SessionEnd(io, backends, clock, output);
     offloaded = new OffloadedRead(io, legs, store);
     sinceNanos = clock.nanoTime();
   }
@@ -136,7 +132,7 @@ public final class ProxySession {
     Leg leg = legs.of(link);
     switch (frame) {
       case LinkFrame.Data data when leg == null -> data.bytes().release();
-      case LinkFrame _ when leg == null -> {}
+      case LinkFrame _ when leg == null -> end.received(link, frame);
       case LinkFrame.Data data when status == null && !output.greeted() ->
           output.greet(leg.backend, data.bytes(), clock.nanoTime());
       case LinkFrame.Data data -> output.relay(data, request);
@@ -144,6 +140,10 @@ public final class ProxySession {
       case Signal.SIDE_EFFECT -> {
         request.attempts.sideEffectAnnounced();
         link.send(Signal.SIDE_EFFECT);
+      }
+      case Signal.NESTED_EFFECT -> {
+        request.attempts.nestedEffectAnnounced();
+        link.send(frame);
       }
       case Signal.COMMIT -> {
         request.attempts.commitAnnounced(leg);
@@ -153,12 +153,8 @@ public final class ProxySession {
         request.attempts.exportAnnounced(export.file());
         link.send(frame);
       }
-      case Signal.REPLY_LOST ->
-          fail(
-              SqlError.NET_ERROR_ON_WRITE,
-              "The statement has committed, but a failover has lost its reply and its session."
-                  + " Reconnect, and do not repeat it.");
-      case Signal.OUTCOME_UNKNOWN -> failUnknown("the primary");
+      case Signal.REPLY_LOST -> fail(FinalError.COMMITTED);
+      case Signal.OUTCOME_UNKNOWN -> fail(FinalError.unknown("the primary"));
       case LinkFrame.Suspended(long token) -> transaction.suspended(token);
       case Report report -> reported(leg, report);
       case LinkFrame.Progress progress -> progressed(leg, progress);
@@ -181,6 +177,7 @@ public final class ProxySession {
   public void linkClosed(SessionIo.Link link) {
     Leg leg = legs.of(link);
     offloaded.linkClosed(link);
+    end.linkClosed(link);
     if (leg != null) {
       lost(leg);
     }
@@ -197,6 +194,7 @@ public final class ProxySession {
   }
 
   public void clientClosed() {
+    end.abandonInquiry();
     close(!queue.isEmpty() && new Request(queue.getLast(), 0).quits());
   }
 
@@ -226,9 +224,7 @@ public final class ProxySession {
   /** Call after each change of the backends, and several times per second. */
   public void tick() {
     long now = clock.nanoTime();
-    if (lingers && now - sinceNanos > LINGER_NANOS) {
-      io.closeClient();
-    }
+    end.tick();
     for (Leg leg : legs.all()) {
       if (!closed) {
         inspect(leg, now);
@@ -275,9 +271,7 @@ public final class ProxySession {
   private void checkTimeouts(long now) {
     if (status == null || request != null) {
       if (now - sinceNanos > backends.primaryWaitNanos()) {
-        refuse(
-            SqlError.SERVER_SHUTDOWN,
-            "No primary is available, and nothing was executed. Retry, or check `polarj status`.");
+        giveUp(FinalError.NO_PRIMARY, 0);
       }
     } else if (now - sinceNanos > TimeUnit.SECONDS.toNanos(status.waitTimeoutSeconds())) {
       SqlError idle = SqlError.CLIENT_INTERACTION_TIMEOUT;
@@ -584,10 +578,7 @@ public final class ProxySession {
         || (leg == running && !mayRunAgain(leg))) {
       giveUp("node " + leg.backend.member().name());
     } else if (refusedBulk(leg) && ++failedBulkyOpens >= MAX_BULKY_OPENS) {
-      refuse(
-          SqlError.PROXY_MEMORY_LIMIT,
-          "Connection closed. The primary did not accept the variables and statements of this"
-              + " session, and nothing was executed. Reconnect, and keep fewer.");
+      giveUp(FinalError.BULKY_SESSION, backends.primaryWaitNanos());
     } else {
       if (!leg.home() && (leg == running || leg == chosen) && request.report) {
         request.failedOn(leg.backend);
@@ -643,51 +634,45 @@ public final class ProxySession {
 
   /** Ends a session that cannot continue after the loss of that node. */
   private void giveUp(String node) {
-    if (ticketsKnown && request != null && withoutEffect()) {
-      fail(
-          SqlError.SERVER_SHUTDOWN,
-          "The session was lost with the connection to "
-              + node
-              + ". The statement has had no effect; reconnect and retry.");
+    if (ticketsKnown && request != null) {
+      giveUp(FinalError.noEffect(node), backends.primaryWaitNanos());
     } else {
-      failUnknown(node);
+      fail(FinalError.unknown(node));
     }
   }
 
-  private boolean withoutEffect() {
-    return request.attempts.withoutEffect(running != null && running.home() && !request.restricted);
-  }
-
-  private void failUnknown(String node) {
-    fail(
-        SqlError.NET_ERROR_ON_WRITE,
-        "The connection to "
-            + node
-            + " was lost. The outcome of the statement is unknown; check it before you retry.");
-  }
-
-  /** Fails with an error that says that nothing was executed, if that is certain. */
-  private void refuse(SqlError error, String message) {
-    if (request != null && !withoutEffect()) {
-      failUnknown("the primary");
+  /** If the command may have had an effect, its client waits that long for a primary to tell. */
+  private void giveUp(FinalError ifWithoutEffect, long waitNanos) {
+    Request last = request;
+    if (last != null && running != null && running.home() && !last.restricted) {
+      last.attempts.lost();
+    }
+    if (last == null || last.attempts.withoutEffect()) {
+      fail(ifWithoutEffect);
+    } else if (ticketsKnown && last.attempts.forInquiry().present() && last.acceptsError()) {
+      releaseAll(false);
+      end.inquire(
+          last, new LinkFrame.Inquiry(client.sessionKey(), last.attempts.forInquiry()), waitNanos);
     } else {
-      fail(error, message);
+      fail(FinalError.unknown("the primary"));
     }
   }
 
-  /** Sends the error if the client is waiting for a reply, and ends the session. */
-  private void fail(SqlError error, String message) {
-    output.abandonReply();
-    output.replyWithError(request, error, message);
-    lingers = request != null && request.betweenRows();
-    sinceNanos = clock.nanoTime();
-    close(false);
+  private void fail(FinalError error) {
+    Request last = request;
+    releaseAll(false);
+    end.fail(last, error);
   }
 
   private void close(boolean orderly) {
-    if (closed) {
-      return;
+    if (!closed) {
+      releaseAll(orderly);
+      io.closeClient();
     }
+  }
+
+  /** An orderly end lets the primary discard the session's receipt. */
+  private void releaseAll(boolean orderly) {
     closed = true;
     output.abandonReply();
     cancelOffloaded();
@@ -698,10 +683,5 @@ public final class ProxySession {
     }
     queue.forEach(packet -> packet.payload().release());
     queue.clear();
-    if (lingers) {
-      io.afterSending(io::closeClient);
-    } else {
-      io.closeClient();
-    }
   }
 }

@@ -93,6 +93,10 @@ final class Request {
     return rowSequence != Data.NO_ROW;
   }
 
+  boolean acceptsError() {
+    return !answered || betweenRows();
+  }
+
   /** The command, numbered so that its reply follows the packets that the client has. */
   Packet nextAttempt() {
     return betweenRows() ? new Packet(packet.payload(), rowSequence, packet.discard()) : packet;

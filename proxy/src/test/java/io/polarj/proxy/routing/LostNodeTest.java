@@ -182,7 +182,65 @@ final class LostNodeTest extends ScriptedCluster {
       promote("a", "b");
     }
     assertThat(client.executed).hasSize(Attempts.MAX_LOST_PRIMARIES);
+    inquiry().receive(LinkFrame.Signal.NOT_COMMITTED);
+    assertThat(client.received).contains("no effect");
+  }
+
+  private Client.FakeLink inquiry() {
+    assertThat(client.links).hasSize(1);
+    Client.FakeLink link = client.links.getFirst();
+    assertThat(link.frames).singleElement().isInstanceOf(LinkFrame.Inquiry.class);
+    return link;
+  }
+
+  private void loseALockHoldersWrite() {
+    connectWithReceipts();
+    client.run("LOCK TABLES", withReceipts(20, true, false));
+    client.query("DELETE");
+    promote("b", "c");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REPLY_LOST, has committed",
+    "NOT_COMMITTED, no effect",
+    "OUTCOME_UNKNOWN, is unknown"
+  })
+  void aLostSessionLearnsItsOutcomeThroughFurtherFailures(LinkFrame.Signal answer, String message) {
+    for (int seed = 0; seed < 50; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      loseALockHoldersWrite();
+      for (int faults = random.nextInt(5); faults > 0; faults--) {
+        Client.FakeLink failed = inquiry();
+        switch (random.nextInt(3)) {
+          case 0 -> failed.breaks();
+          case 1 -> promote("c", "a");
+          default -> elapse(SessionEnd.ANSWER_TIMEOUT_NANOS);
+        }
+        client.tick();
+        failed.receive(LinkFrame.Signal.NOT_COMMITTED);
+      }
+      assertThat(client.closed).as("seed %d", seed).isFalse();
+      Ticket ticket = new Ticket(2, new Position(20, 1), false, false, false, List.of());
+      assertThat(inquiry().frames).containsExactly(new LinkFrame.Inquiry(1, ticket));
+      inquiry().receive(answer);
+      assertThat(client.received).contains(message);
+      assertThat(client.closed).isTrue();
+      assertThat(client.links).isEmpty();
+    }
+  }
+
+  @Test
+  void anInquiryEndsWithItsDeadlineOrItsClient() {
+    loseALockHoldersWrite();
+    elapse(backends.primaryWaitNanos());
     assertThat(client.received).contains("is unknown");
+    assertThat(client.links).isEmpty();
+
+    loseALockHoldersWrite();
+    client.session.clientClosed();
+    client.tick();
+    assertThat(client.links).isEmpty();
   }
 
   @ParameterizedTest
@@ -193,6 +251,7 @@ final class LostNodeTest extends ScriptedCluster {
         List.of(
             LinkFrame.Signal.COMMIT,
             LinkFrame.Signal.SIDE_EFFECT,
+            LinkFrame.Signal.NESTED_EFFECT,
             new LinkFrame.Export(new FileExport("f", 1, "complete")));
     for (int seed = 0; seed < 100; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
@@ -239,8 +298,9 @@ final class LostNodeTest extends ScriptedCluster {
     for (int id = 0; id <= Attempts.MAX_EXPORTS; id++) {
       node.receive(new LinkFrame.Export(new FileExport("f" + id, id, "complete")));
     }
-    node.breaks();
-    assertThat(client.received).contains("is unknown");
+    promote("b", "c");
+    inquiry().receive(LinkFrame.Signal.NOT_COMMITTED);
+    assertThat(client.received).contains("was rolled back");
   }
 
   @Test

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -144,13 +145,19 @@ public final class MySqlServer implements AutoCloseable {
    * arrive after its replacement. Returns whether there was one.
    */
   public boolean closeOtherLinks(ServedConnection link) {
-    List<ServedConnection> others =
-        connections.keySet().stream()
-            .filter(other ->
-                other != link && link.sessionKey() != 0 && other.sessionKey() == link.sessionKey())
-            .toList();
-    others.forEach(ServedConnection::close);
-    return !others.isEmpty();
+    return link.sessionKey() != 0
+        && closeEach(other -> other != link && other.sessionKey() == link.sessionKey());
+  }
+
+  /** Ends the links of a session that its proxy has given up. Returns whether there was one. */
+  public boolean closeLinksOf(long sessionKey) {
+    return sessionKey != 0 && closeEach(link -> link.sessionKey() == sessionKey);
+  }
+
+  private boolean closeEach(Predicate<ServedConnection> filter) {
+    List<ServedConnection> found = connections.keySet().stream().filter(filter).toList();
+    found.forEach(ServedConnection::close);
+    return !found.isEmpty();
   }
 
   /** Whether {@link #finishOpenWork} has ended some work, which must not resume on this node. */

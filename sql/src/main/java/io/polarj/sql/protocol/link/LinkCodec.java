@@ -58,6 +58,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
   private static final int MID_ROW_DATA = 14;
   private static final int PROGRESS = 15;
   private static final int EXPORT = 16;
+  private static final int INQUIRY = 17;
 
   /** The flags of a command. */
   private static final int ASIDE = 1;
@@ -104,6 +105,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
       }
       case LinkFrame.Suspended(long token) -> out.writeByte(SUSPENDED).writeLong(token);
       case LinkFrame.Export(FileExport file) -> writeExport(out.writeByte(EXPORT), file);
+      case LinkFrame.Inquiry(long sessionKey, Ticket ticket) ->
+          writeTicket(out.writeByte(INQUIRY).writeLong(sessionKey), ticket);
       case Cancel cancel -> out.writeByte(CANCEL).writeLong(cancel.connectionId());
       case Command command -> {
         if (command.latestCommit().equals(Position.NONE)) {
@@ -208,7 +211,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     }
     int length = in.getInt(in.readerIndex());
     int type = in.getByte(in.readerIndex() + Integer.BYTES);
-    if (length < 1 || type < OPEN || type > EXPORT) {
+    if (length < 1 || type < OPEN || type > INQUIRY) {
       in.skipBytes(in.readableBytes());
       throw new CorruptedFrameException("the peer does not speak the proxy link protocol");
     }
@@ -225,6 +228,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
       case OPEN -> readOpen(in);
       case SUSPENDED -> new LinkFrame.Suspended(in.readLong());
       case EXPORT -> new LinkFrame.Export(readExport(in));
+      case INQUIRY -> new LinkFrame.Inquiry(in.readLong(), readTicket(in));
       case CANCEL -> new Cancel(in.readLong());
       case POSITION -> readPosition(in);
       case COMMAND, COMMAND_WITH_POSITION -> {

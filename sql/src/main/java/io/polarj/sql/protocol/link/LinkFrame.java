@@ -134,6 +134,13 @@ public sealed interface LinkFrame {
   /** The command is about to create or publish a file. The proxy records and returns the frame. */
   record Export(FileExport file) implements LinkFrame {}
 
+  /**
+   * The only frame of a link that asks for the outcome of a lost session's last command. The
+   * primary answers with {@link Signal#REPLY_LOST}, {@link Signal#TRANSACTION_COMMITTED}, {@link
+   * Signal#NOT_COMMITTED} or {@link Signal#OUTCOME_UNKNOWN}.
+   */
+  record Inquiry(long sessionKey, Ticket ticket) implements LinkFrame {}
+
   /** The only frame of a link that interrupts an offloaded statement. */
   record Cancel(long connectionId) implements LinkFrame {}
 
@@ -241,6 +248,15 @@ public sealed interface LinkFrame {
     /** The command is about to commit. The proxy returns it, after all earlier frames. */
     COMMIT,
     /** A retried command has committed, but its reply and its changes of the session are lost. */
-    REPLY_LOST
+    REPLY_LOST,
+    /** The command has committed nothing and never will. The files of its ticket are removed. */
+    NOT_COMMITTED,
+    /** The command has committed the open transaction, and has had no other durable effect. */
+    TRANSACTION_COMMITTED,
+    /**
+     * Like {@link #SIDE_EFFECT}, but inside a function or trigger. Those cannot commit, so a
+     * receipt still shows the statement's outcome.
+     */
+    NESTED_EFFECT
   }
 }

@@ -6,9 +6,6 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.exec.load.ServerFiles;
-import io.polarj.sql.exec.load.StagedFile;
-import io.polarj.sql.metadata.variable.TableVariables;
 import io.polarj.sql.protocol.link.LinkFrame;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
@@ -27,12 +24,9 @@ import io.polarj.sql.session.StateKey;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.transfer.SessionState;
 import io.polarj.sql.session.transfer.StateChange;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One attempt to run a command that has a {@link Ticket}. Each of its commits carries a receipt,
@@ -45,8 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class CommandAttempt implements CommandEffects {
-  private static final Logger LOG = LoggerFactory.getLogger(CommandAttempt.class);
-
   private final Session session;
   private final SessionState state;
   private final LinkPackets packets;
@@ -63,6 +55,7 @@ final class CommandAttempt implements CommandEffects {
   private boolean committed;
   private boolean committedEarlier;
   private boolean sideEffect;
+  private boolean nestedEffect;
   private boolean nodeFailed;
   private boolean completedEarlier;
 
@@ -84,37 +77,17 @@ final class CommandAttempt implements CommandEffects {
 
   /** Continues where earlier attempts have left the session. Returns false if that is unknown. */
   boolean begin() {
-    if (ticket.retry() && !resolve()) {
+    LostAttempts earlier = new LostAttempts(session.services(), sessionKey, ticket);
+    if (!resolve(earlier.findReceipt(session.statement()::connectionKilled))) {
       return false;
     }
     if (ticket.transactionLost() && !committed) {
       session.transactions().replaceLost();
     }
-    return committed || withdrawExports();
+    return committed || earlier.withdrawExports();
   }
 
-  private boolean withdrawExports() {
-    try {
-      for (FileExport file : ticket.exports()) {
-        StagedFile.withdraw(
-            new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)), file);
-      }
-      return true;
-    } catch (IOException e) {
-      LOG.warn("connection {} cannot remove the file of a lost export", session.connectionId(), e);
-      return false;
-    }
-  }
-
-  private boolean resolve() {
-    Receipts.Lookup found =
-        receipts == null
-            ? Receipts.Missing.UNKNOWN
-            : receipts.find(
-                sessionKey,
-                ticket.number(),
-                ticket.lostAfter().inLog(),
-                session.statement()::connectionKilled);
+  private boolean resolve(Receipts.Lookup found) {
     if (!(found instanceof Receipts.Receipt receipt)) {
       return found == Receipts.Missing.NOT_COMMITTED;
     }
@@ -218,7 +191,12 @@ final class CommandAttempt implements CommandEffects {
 
   @Override
   public void beforeSideEffect() {
-    if (!sideEffect) {
+    if (session.transactions().inSubstatement()) {
+      if (!nestedEffect) {
+        packets.confirmOrRedirect(Signal.NESTED_EFFECT);
+        nestedEffect = true;
+      }
+    } else if (!sideEffect) {
       packets.confirmOrRedirect(Signal.SIDE_EFFECT);
       sideEffect = true;
     }

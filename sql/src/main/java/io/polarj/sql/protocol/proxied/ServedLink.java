@@ -70,6 +70,7 @@ public final class ServedLink {
         io.flush();
         return true;
       }
+      case LinkFrame.Inquiry inquiry -> answer(inquiry);
       case LinkFrame.Cancel cancel -> cancel(cancel.connectionId());
       case LinkFrame other -> {
         LinkServer.release(other);
@@ -88,6 +89,14 @@ public final class ServedLink {
     connection = new LinkConnection(io, server.context(), open);
     unregister = server.register(connection).orElse(null);
     return unregister != null && connection.begin(server);
+  }
+
+  private void answer(LinkFrame.Inquiry inquiry) {
+    MySqlServer server = primary.get();
+    if (server != null) {
+      LostAttempts.answer(server, inquiry).ifPresent(io::write);
+      io.flush();
+    }
   }
 
   private void cancel(long connectionId) {
