@@ -6,10 +6,9 @@ import io.polarj.storage.disk.DiskGeometry;
 import io.polarj.storage.raft.InjectedBug;
 import io.polarj.storage.raft.apply.ChunkStore.ReadCallback;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 
 /**
  * Reads and repairs the sectors of one chunk. Every sector read from disk is verified against its
@@ -109,10 +108,8 @@ public final class ChunkSectors {
   }
 
   private void verify(int logicalBlock, int block, Runnable done, int number) {
-    SectorRead reading = new SectorRead(disk, DiskGeometry.BLOCK_BYTES);
-    if (versions.versions(logicalBlock).contains(block)) {
-      reading.addAll(block, ChunkMap.ALL_SECTORS);
-    }
+    int sectors = versions.versions(logicalBlock).contains(block) ? ChunkMap.ALL_SECTORS : 0;
+    SectorRead reading = SectorRead.verifying(disk, block, sectors);
     reading.start(() -> {
       if (reading.wrong() > 0 && number < MAX_READ_ATTEMPTS && reading.error() == null) {
         verify(logicalBlock, block, done, number + 1);
@@ -128,17 +125,22 @@ public final class ChunkSectors {
    * checksums without I/O. Unwritten sectors count as zeros.
    */
   public int digest(int logicalBlock) {
-    List<Integer> views = new ArrayList<>(versions.snapshots().live());
-    views.add(VersionMap.PRESENT);
-    ByteBuffer crcs = ByteBuffer.allocate(views.size() * SECTORS * Integer.BYTES);
-    for (int view : views) {
-      int block = map.source(logicalBlock, view);
-      for (int sector = 0; sector < SECTORS; sector++) {
-        boolean written = block >= 0 && disk.table().written(block, sector);
-        crcs.putInt(written ? disk.table().crc(block, sector) : ZERO_SECTOR_CRC);
-      }
+    CRC32C digest = new CRC32C();
+    ByteBuffer crcs = ByteBuffer.allocate(SECTORS * Integer.BYTES);
+    for (int snapshot : versions.snapshots().live()) {
+      digest.update(sectorChecksums(map.source(logicalBlock, snapshot), crcs));
     }
-    return Checksum.of(crcs.array(), 0, crcs.capacity());
+    digest.update(sectorChecksums(map.source(logicalBlock, VersionMap.PRESENT), crcs));
+    return (int) digest.getValue();
+  }
+
+  private ByteBuffer sectorChecksums(int block, ByteBuffer crcs) {
+    crcs.clear();
+    for (int sector = 0; sector < SECTORS; sector++) {
+      boolean written = block >= 0 && disk.table().written(block, sector);
+      crcs.putInt(written ? disk.table().crc(block, sector) : ZERO_SECTOR_CRC);
+    }
+    return crcs.flip();
   }
 
   // ---- repair

@@ -46,6 +46,13 @@ final class SectorRead {
     this.target = new byte[length];
   }
 
+  /** A read that only checks the block's sectors on disk. Its result is empty. */
+  static SectorRead verifying(ChunkBlocks.Shared disk, int block, int sectors) {
+    SectorRead read = new SectorRead(disk, 0);
+    read.addAll(block, sectors & ~disk.dirty().mask(block));
+    return read;
+  }
+
   /** The result. Sectors that were not requested are zeros, and damaged ones are undefined. */
   byte[] target() {
     return target;
@@ -130,7 +137,7 @@ final class SectorRead {
     }
     if (failed != null) {
       error = failed;
-    } else {
+    } else if (target.length > 0) {
       buffer.get(0, target, run.at, run.count * SECTOR_BYTES);
     }
     disk.buffers().release(buffer);

@@ -6,6 +6,7 @@ import static io.polarj.storage.chunkserver.VirtualCluster.SECOND;
 import static io.polarj.storage.chunkserver.VirtualCluster.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.platform.Hashes;
 import io.polarj.storage.protocol.ChangeSnapshots;
 import io.polarj.storage.protocol.ChangeSnapshots.Action;
 import io.polarj.storage.protocol.ControlReply;
@@ -16,6 +17,7 @@ import io.polarj.storage.protocol.Status;
 import io.polarj.storage.protocol.WriteReply;
 import io.polarj.storage.protocol.WriteRequest;
 import io.polarj.storage.repair.ScrubSettings;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,28 @@ class SnapshotTest {
     assertThat(cluster.read(0, 65536, SECOND / 10).payload()).containsOnly(0);
     same(cluster.read(65536, 8192, SECOND / 10).payload(), page(2, 8192));
     same(cluster.read(65536 + 8192, 4096, SECOND / 10).payload(), page(4, 4096));
+  }
+
+  /** Members of different releases compare these values during an upgrade. */
+  @Test
+  void aDigestCoversTheSectorsOfEachSnapshotAndThenTheCurrentOnes() {
+    for (int version = 1; version <= 2; version++) {
+      cluster.write(version * 4096L, page(version, 8192));
+      assertThat(change(Action.TAKE, version)).isEqualTo(Status.OK);
+    }
+    cluster.write(0, page(3, 4096));
+    ByteBuffer checksums = ByteBuffer.allocate(3 * 16 * Integer.BYTES);
+    for (byte[] block :
+        List.of(
+            snapshot(1, 0, 65536),
+            snapshot(2, 0, 65536),
+            cluster.read(0, 65536, SECOND).payload())) {
+      for (int at = 0; at < block.length; at += 4096) {
+        checksums.putInt(Hashes.crc32c(block, at, 4096));
+      }
+    }
+    assertThat(cluster.servers[cluster.leader()].disk().replica(CHUNK).blocks().sectors().digest(0))
+        .isEqualTo(Hashes.crc32c(checksums.array()));
   }
 
   @Test

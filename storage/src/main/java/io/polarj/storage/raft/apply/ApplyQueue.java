@@ -16,11 +16,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Applies committed entries to the blocks, and orders reads against them.
@@ -56,7 +55,8 @@ public final class ApplyQueue {
   private int applying;
 
   /** Entries whose payloads are being read from the log. */
-  private final Set<Long> loading = new HashSet<>(); // iteration order must not affect behaviour
+  private final LongHashSet loading =
+      new LongHashSet(); // iteration order must not affect behaviour
 
   /** Whether the last scan found an entry that waits only for a free block. */
   private boolean outOfSpace;
@@ -261,7 +261,7 @@ public final class ApplyQueue {
       applied = journal.snapshot().index();
       changes.copied(applied);
       updateSnapshots(ClientTable.decode(journal.snapshot().state()).snapshots());
-      loading.removeIf(
+      loading.removeIfLong(
           index -> index <= applied); // the log may have dropped them before they were read
     }
     for (long i = applied + 1; applying == 0 && i <= journal.last(); i++) {

@@ -23,7 +23,7 @@ final class UnappliedEntries {
   private static final int MAX_HELD = 256;
 
   private final Journal journal;
-  private final List<EntryHeader> held = new ArrayList<>(MAX_HELD);
+  private final List<EntryHeader> held = new ArrayList<>();
 
   /** Bit k is set if the entry k + 1 places before the next one is missing or uncommitted. */
   private long uncertain;
