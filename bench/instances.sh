@@ -54,11 +54,17 @@ create() { # FIRST LAST QUERY OPTION...
   done
 }
 
+# Any pool in use has touched its young generation. One that has not would seem up to 300 MiB smaller.
+fill_young_generation() {
+  sql "$port" "$(printf 'DO BENCHMARK(50, REPEAT(RAND(), 5000)), SLEEP(0.1);%.0s' {1..200})"
+}
+
 # A restart leaves out the heap and the compilation that the earlier work has caused.
 # shellcheck disable=SC2016
 idle_cost() { # LABEL
   polarj down >/dev/null
   polarj up --detach --port "$port" --readers 0 >/dev/null
+  fill_young_generation
   sleep "$idle"
   local ticks='{ n += $14 + $15 }' before
   before=$(sum stat "$ticks")
