@@ -32,7 +32,8 @@ public final class JvmCaches implements BeforeAllCallback {
     }
     install();
     Path caches = HOME.resolve("caches");
-    Program.run(HOME.resolve("bin/class-caches").toString(), caches.toString());
+    String output = Program.run(HOME.resolve("bin/class-caches").toString(), caches.toString());
+    assertThat(output).doesNotContain("will not cover the proxy");
     // A cache is valid for every class path that begins with the one of its training.
     try (Stream<Path> jars = Files.list(HOME.resolve("lib"))) {
       System.setProperty(
