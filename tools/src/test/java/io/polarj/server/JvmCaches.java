@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Gives the child processes of this JVM the caches of {@code bin/class-caches}, as an installation
  * has them. A JVM caches only classes from jars, so the class path is copied into an installation
- * first. That takes a minute, which pays off only over several classes: it is left out when {@code
- * -Dtest} selects the tests.
+ * first. That takes two minutes, which pays off only over several classes: it is left out when
+ * {@code -Dtest} selects the tests.
  */
 public final class JvmCaches implements BeforeAllCallback {
   private static final String CLASS_PATH = "java.class.path";

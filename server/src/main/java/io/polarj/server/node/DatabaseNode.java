@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -176,6 +177,12 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
         worker, this::maintain, MAINTENANCE_MILLIS, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
     Await.done("starting " + name, ready, START_LIMIT);
     caches.start();
+  }
+
+  /** The LSN that the node's replica has applied, while it serves. */
+  OptionalLong replicaLsn() {
+    NodeHost.Progress progress = replica.progress();
+    return progress.serving() ? OptionalLong.of(progress.appliedLsn()) : OptionalLong.empty();
   }
 
   Address sqlAddress() {

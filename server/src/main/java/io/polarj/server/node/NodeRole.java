@@ -73,21 +73,24 @@ public final class NodeRole implements Role {
 
   /** Starts a node that receives its clients from the supervisor's process. */
   public NodeRole startRouted() {
+    Path scratch = environment.dataDirectory().resolve(".warm-up-" + environment.spec().name());
     try {
       // An instance's only node is promoted at once, which a rehearsal would just delay.
       if (environment.cluster().instance().record().stream()
           .allMatch(it -> it.spec().replicas() > 0)) {
-        PromotionRehearsal.run(
-            environment.dataDirectory().resolve(".warm-up-" + environment.spec().name()));
+        PromotionRehearsal.run(scratch);
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn("the warm-up failed, so this node's first statements will be slow", e);
     }
     // The receiver closes last, because ending sessions still use it.
-
-    return startRouted(_ ->
+    startRouted(_ ->
         cleanup.addLast(
             new DescriptorReceiver(environment.cluster(), environment.spec().name(), node)::close));
+    if (environment.spec().promotable()) {
+      cleanup.push(ReplicaWarmUp.start(scratch, node));
+    }
+    return this;
   }
 
   /** Starts a node that receives clients from its host's router, and from those of other hosts. */

@@ -1,8 +1,6 @@
 package io.polarj.sql.dispatch;
 
-import io.polarj.engine.api.Engine;
 import io.polarj.platform.clock.SystemClock;
-import io.polarj.sql.exec.ServerInfo;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.metadata.variable.GlobalVariables;
 import io.polarj.sql.session.Session;
@@ -10,8 +8,10 @@ import io.polarj.sql.session.SessionRegistry;
 import io.polarj.sql.session.SessionServices;
 import io.polarj.sql.session.result.RowSink;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
-/** Runs typical statements on a scratch engine, to load and initialize the code that they need. */
+/** Runs typical statements on a scratch engine, to load and compile the code that they need. */
 public final class WarmUp {
   private static final List<String> STATEMENTS =
       List.of(
@@ -31,21 +31,50 @@ public final class WarmUp {
           "DELETE FROM t WHERE id = 2",
           "ROLLBACK");
 
+  private static final long FIRST_FREE_ID = 3;
+  private static final RowSink DISCARD = _ -> {};
+
   private WarmUp() {}
 
-  /** The engine must be empty and writable. */
-  public static void run(Engine scratch) {
-    Session session =
-        new Session(
-            1,
-            new SessionServices(
-                scratch, new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0),
-            false);
+  /**
+   * Ends with transactions, while {@code wantsMore} accepts their number so far, and returns that
+   * number. The engine must be empty and writable.
+   */
+  public static int run(SqlEngine engine, IntPredicate wantsMore) {
+    SessionServices services =
+        new SessionServices(
+            engine.engine(), new GlobalVariables(), new SessionRegistry(), SystemClock.INSTANCE, 0);
+    inSession(services, engine, runner -> STATEMENTS.forEach(sql -> runner.execute(sql, DISCARD)));
+    int done = 0;
+    while (wantsMore.test(done)) {
+      long id = FIRST_FREE_ID + done++;
+      inSession(services, engine, runner -> commitTransaction(runner, id));
+    }
+    return done;
+  }
+
+  /** A successor begins without plans, so these statements must not find theirs in the cache. */
+  private static void commitTransaction(StatementExecutor runner, long id) {
+    String table = "t /* " + id + " */";
+    runner.execute("USE d", DISCARD);
+    runPrepared(runner, "BEGIN");
+    runPrepared(runner, "INSERT INTO " + table + " (id, k, c) VALUES (?, ?, ?)", id, id, "a");
+    runPrepared(runner, "SELECT k, c FROM " + table + " WHERE id = ? FOR UPDATE", id);
+    runPrepared(runner, "UPDATE " + table + " SET k = k + 1, c = ? WHERE id = ?", "b", id);
+    runPrepared(runner, "DELETE FROM " + table + " WHERE id = ?", id - 1);
+    runPrepared(runner, "COMMIT");
+  }
+
+  private static void runPrepared(StatementExecutor runner, String sql, Object... parameters) {
+    runner.execute(runner.prepare(sql), parameters, DISCARD);
+  }
+
+  private static void inSession(
+      SessionServices services, SqlEngine engine, Consumer<StatementExecutor> work) {
+    Session session = new Session(1, services, false);
     session.security().logInAsSystem();
     try {
-      StatementExecutor runner =
-          new StatementExecutor(new SqlEngine(scratch, ServerInfo.NONE), session);
-      STATEMENTS.forEach(sql -> runner.execute(sql, (RowSink) _ -> {}));
+      work.accept(new StatementExecutor(engine, session));
     } finally {
       session.close();
     }

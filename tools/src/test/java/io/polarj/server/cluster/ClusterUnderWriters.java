@@ -186,8 +186,11 @@ final class ClusterUnderWriters implements AutoCloseable {
   }
 
   int timesReady(String role) throws IOException {
-    Path log = data.resolve("log").resolve(role + ".log");
-    return (int) Files.readString(log).lines().filter(line -> line.startsWith("ready ")).count();
+    return (int) log(role).lines().filter(line -> line.startsWith("ready ")).count();
+  }
+
+  String log(String role) throws IOException {
+    return Files.readString(data.resolve("log").resolve(role + ".log"));
   }
 
   private ProcessHandle find(String role) {

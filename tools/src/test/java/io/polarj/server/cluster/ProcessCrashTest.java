@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.server.JvmCaches;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,7 @@ final class ProcessCrashTest {
   @Timeout(value = 8, unit = TimeUnit.MINUTES)
   void rolesThatAreKilledInTurnLoseNothingAndComeBack() throws Exception {
     try (ClusterUnderWriters cluster = new ClusterUnderWriters(data, 2, "")) {
+      replicasWarmUp(cluster);
       for (String role : List.of("chunkserver-1", "polarctrl", "replica-1", "primary")) {
         cluster.kill(role);
         if (role.startsWith("replica")) {
@@ -37,6 +39,17 @@ final class ProcessCrashTest {
       databaseWaitsForStorage(cluster);
       cluster.endAndCheck();
     }
+  }
+
+  private static void replicasWarmUp(ClusterUnderWriters cluster) throws Exception {
+    cluster.execute("CREATE DATABASE filler");
+    cluster.execute("CREATE TABLE filler.t (id INT PRIMARY KEY, content LONGBLOB)");
+    ClusterUnderWriters.await()
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() -> {
+          cluster.execute("REPLACE filler.t VALUES (1, REPEAT(RANDOM_BYTES(1024), 1024))");
+          assertThat(cluster.log("replica-2")).contains("ran 300 of 300 transactions");
+        });
   }
 
   /** The database outlasts the tools' storage timeout, and resumes without a restart. */
