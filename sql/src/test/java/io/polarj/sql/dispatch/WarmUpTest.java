@@ -25,7 +25,7 @@ final class WarmUpTest {
 
       assertThat(WarmUp.run(engine, done -> done < transactions)).isEqualTo(transactions);
 
-      assertThat(engine.planCacheMisses()).isGreaterThanOrEqualTo(4 * transactions);
+      assertThat(engine.planCacheMisses()).isGreaterThanOrEqualTo(4L * transactions);
       assertThat(scratch.status().counters())
           .extractingByKeys("Innodb_rows_inserted", "Innodb_rows_updated", "Innodb_rows_deleted")
           .allMatch(rows -> rows >= transactions);
