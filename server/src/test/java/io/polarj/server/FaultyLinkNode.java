@@ -211,6 +211,13 @@ final class FaultyLinkNode implements AutoCloseable {
     return server;
   }
 
+  /** Returns once the node has stopped, while its successor starts. */
+  void crash() {
+    server.disconnect();
+    engine.halt(false);
+    recovery = CompletableFuture.runAsync(this::recover, Thread.ofPlatform()::start);
+  }
+
   private void recover() {
     server.close();
     engine.abandon();
@@ -275,10 +282,7 @@ final class FaultyLinkNode implements AutoCloseable {
         broken = true;
         context.flush();
         if (fault == Fault.CRASH || fault == Fault.CRASH_AND_RESTART) {
-          server.disconnect();
-          engine.halt(false);
-          recovery =
-              CompletableFuture.runAsync(FaultyLinkNode.this::recover, Thread.ofPlatform()::start);
+          crash();
         }
         Runnable close =
             () -> {

@@ -28,6 +28,14 @@ public interface Receipts {
     UNKNOWN
   }
 
+  /**
+   * Declares that no attempt of a command has committed so far. Until it commits or ends, {@link
+   * #find} can then report that, however long the command runs.
+   */
+  void commandBegins(long session, long command);
+
+  void commandEnded(long session);
+
   /** Makes the receipt a part of the transaction's commit. */
   void attach(Transaction transaction, Receipt receipt);
 

@@ -21,6 +21,16 @@ public final class PrimaryReceipts implements Receipts {
   }
 
   @Override
+  public void commandBegins(long session, long command) {
+    table.commandBegins(session, command);
+  }
+
+  @Override
+  public void commandEnded(long session) {
+    table.commandEnded(session);
+  }
+
+  @Override
   public void attach(Transaction transaction, Receipt receipt) {
     if (receipt.content().length > MAX_CONTENT_BYTES) {
       throw new IllegalArgumentException("a receipt of " + receipt.content().length + " bytes");

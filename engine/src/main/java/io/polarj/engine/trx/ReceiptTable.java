@@ -12,7 +12,9 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,7 +23,12 @@ import org.jspecify.annotations.NullMarked;
  * table, so recovery rebuilds it from the redo that it reads anyway.
  *
  * <p>The table has every unreleased receipt above its <i>horizon</i>. Discarding one raises the
- * horizon, so a missing receipt is never mistaken for a missing commit. Thread-safe.
+ * horizon, so a missing receipt is never mistaken for a missing commit.
+ *
+ * <p>The horizon can pass the start of a long command. Each checkpoint therefore renews the entry
+ * of every running command's session, which proves that the session has no later receipt. A session
+ * without a receipt gets a <i>placeholder</i>: an empty one with the negated number of its command.
+ * Thread-safe.
  */
 @NullMarked
 public final class ReceiptTable {
@@ -34,6 +41,9 @@ public final class ReceiptTable {
   /** Counted from the commit, or from the recovery that found it. */
   static final Duration RETENTION = Duration.ofMinutes(10);
 
+  /** Their placeholders take less than a quarter of the table. */
+  private static final int MAX_RENEWED_SESSIONS = 2048;
+
   private static final int ID_BYTES = 2 * Long.BYTES;
   private static final int ENTRY_HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
@@ -41,15 +51,23 @@ public final class ReceiptTable {
     int bytes() {
       return ENTRY_HEADER_BYTES + ID_BYTES + receipt.content().length;
     }
+
+    /** This command and all later ones of the session have not committed. */
+    long firstUncommitted() {
+      return receipt.command() < 0 ? -receipt.command() : receipt.command() + 1;
+    }
   }
 
   private final LongSupplier nanoTime;
 
-  /** By session, in LSN order. */
+  /** By session, in the order in which they were added or renewed. */
   private final SequencedMap<Long, Entry> entries = new LinkedHashMap<>();
 
   /** The entries with a large content, in the same order. */
   private final SequencedMap<Long, Entry> large = new LinkedHashMap<>();
+
+  /** By session, the command that runs and has not committed. */
+  private final Map<Long, Long> running = new ConcurrentHashMap<>();
 
   private int bytes;
   private int largeBytes;
@@ -60,8 +78,21 @@ public final class ReceiptTable {
     this.nanoTime = nanoTime;
   }
 
+  void commandBegins(long session, long command) {
+    running.put(session, command);
+  }
+
+  void commandEnded(long session) {
+    running.remove(session);
+  }
+
   /** Calls must be in LSN order. */
   synchronized void add(Receipt receipt, long lsn) {
+    commandEnded(receipt.session());
+    put(receipt, lsn);
+  }
+
+  private void put(Receipt receipt, long lsn) {
     release(receipt.session());
     Entry entry = new Entry(receipt, lsn, nanoTime.getAsLong());
     entries.put(receipt.session(), entry);
@@ -103,6 +134,9 @@ public final class ReceiptTable {
   /** Any commit of the command must lie above {@code afterLsn}. */
   synchronized Lookup find(long session, long command, long afterLsn) {
     Entry entry = entries.get(session);
+    if (entry != null && command >= entry.firstUncommitted()) {
+      return Missing.NOT_COMMITTED;
+    }
     if (entry != null && entry.receipt.command() >= command) {
       return entry.receipt.command() == command ? entry.receipt : Missing.UNKNOWN;
     }
@@ -131,6 +165,9 @@ public final class ReceiptTable {
    * horizon, and {u64 LSN, u32 length, RECEIPT payload} for each receipt.
    */
   synchronized byte[] checkpoint() {
+    running.entrySet().stream()
+        .limit(MAX_RENEWED_SESSIONS)
+        .forEach(it -> renew(it.getKey(), it.getValue()));
     long now = nanoTime.getAsLong();
     while (!entries.isEmpty()
         && now - entries.firstEntry().getValue().addedNanos > RETENTION.toNanos()) {
@@ -143,6 +180,15 @@ public final class ReceiptTable {
       out.putLong(entry.lsn).putInt(payload.length).put(payload);
     }
     return out.array();
+  }
+
+  private void renew(long session, long runningCommand) {
+    Entry entry = entries.get(session);
+    if (entry == null) {
+      put(new Receipt(session, -runningCommand, new byte[0]), 0);
+    } else {
+      put(entry.receipt, entry.lsn);
+    }
   }
 
   /** Receives each logical record that recovery reads. */

@@ -80,6 +80,59 @@ final class ReceiptTableTest {
     return unknown;
   }
 
+  /** Other sessions commit once each, so that both size and age keep raising the horizon. */
+  @Test
+  void aRunningCommandKeepsItsOutcomeBeyondTheHorizon() {
+    for (int seed = 0; seed < 20; seed++) {
+      Random random = new Random(seed);
+      ReceiptTable node = new ReceiptTable(() -> nanos);
+      long lsn = 1;
+      if (random.nextBoolean()) {
+        node.add(new Receipt(1, 6, new byte[1]), lsn);
+      }
+      node.commandBegins(1, 7);
+      for (int checkpoint = 0; checkpoint < 30; checkpoint++) {
+        for (int others = random.nextInt(1, 300); others > 0; others--) {
+          lsn++;
+          node.add(new Receipt(lsn, 1, new byte[Receipts.SMALL_CONTENT_BYTES]), lsn);
+        }
+        nanos += random.nextLong(2 * ReceiptTable.RETENTION.toNanos());
+        ReceiptTable successor = new ReceiptTable(() -> nanos);
+        successor.recover(++lsn, LogicalType.RECEIPT_STATE.code(), node.checkpoint());
+        assertThat(successor.find(1, 7, 1)).as("seed %d", seed).isEqualTo(Missing.NOT_COMMITTED);
+        if (random.nextInt(5) == 0) {
+          node = successor;
+          node.commandBegins(1, 7);
+        }
+      }
+      assertThat(node.find(0, 7, 1)).as("seed %d", seed).isEqualTo(Missing.UNKNOWN);
+    }
+  }
+
+  @Test
+  void aPlaceholderHidesNoDiscardedCommit() {
+    table.commandBegins(1, 7);
+    table.add(new Receipt(1, 7, new byte[1]), 10);
+    nanos += ReceiptTable.RETENTION.toNanos() + 1;
+    table.checkpoint();
+    table.checkpoint();
+    assertThat(table.find(1, 7, 0)).isEqualTo(Missing.UNKNOWN);
+
+    table.commandBegins(1, 8);
+    table.checkpoint();
+    assertThat(table.find(1, 7, 0)).isEqualTo(Missing.UNKNOWN);
+    assertThat(table.find(1, 8, 0)).isEqualTo(Missing.NOT_COMMITTED);
+  }
+
+  @Test
+  void thePlaceholderOfAnEndedCommandExpires() {
+    table.commandBegins(1, 7);
+    assertThat(table.checkpoint()).hasSizeGreaterThan(Long.BYTES);
+    table.commandEnded(1);
+    nanos += ReceiptTable.RETENTION.toNanos() + 1;
+    assertThat(table.checkpoint()).hasSize(Long.BYTES);
+  }
+
   @Test
   void tooManyReceiptsHideTheOldestOutcomes() {
     for (int i = 1; i <= 1000; i++) {

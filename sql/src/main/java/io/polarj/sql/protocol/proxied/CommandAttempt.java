@@ -81,10 +81,23 @@ final class CommandAttempt implements CommandEffects {
     if (!resolve(earlier.findReceipt(session.statement()::connectionKilled))) {
       return false;
     }
-    if (ticket.transactionLost() && !committed) {
+    if (committed) {
+      return true;
+    }
+    if (receipts != null) {
+      receipts.commandBegins(sessionKey, ticket.number());
+    }
+    if (ticket.transactionLost()) {
       session.transactions().replaceLost();
     }
-    return committed || earlier.withdrawExports();
+    return earlier.withdrawExports();
+  }
+
+  /** Must follow {@link #begin}, whatever the outcome. */
+  void end() {
+    if (receipts != null) {
+      receipts.commandEnded(sessionKey);
+    }
   }
 
   private boolean resolve(Receipts.Lookup found) {

@@ -261,6 +261,9 @@ final class LinkConnection implements ServedConnection {
       rest = outcome == Outcome.DONE ? null : commands.unfinished();
     } finally {
       executing = false;
+      if (attempt != null) {
+        attempt.end();
+      }
       placement.effects(CommandEffects.UNOBSERVED);
       session.consistency().latestCommit(LogPosition.NONE);
       command.payload().release();
@@ -314,7 +317,7 @@ final class LinkConnection implements ServedConnection {
     try {
       if (ticket.retry()) {
         server.engine().server().requireCurrent();
-      } else {
+      } else if (hasReceipt) {
         releaseReceipt();
       }
       if (!attempt.begin()) {
@@ -372,10 +375,8 @@ final class LinkConnection implements ServedConnection {
 
   /** The proxy has moved on, so it has the previous command's reply. */
   private void releaseReceipt() {
-    if (hasReceipt) {
-      receipts().ifPresent(it -> it.release(open.sessionKey()));
-      hasReceipt = false;
-    }
+    receipts().ifPresent(it -> it.release(open.sessionKey()));
+    hasReceipt = false;
   }
 
   /** A replica that has lost its lease since the read must still deliver the result. */
