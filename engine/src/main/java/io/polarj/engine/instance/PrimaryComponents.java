@@ -198,9 +198,8 @@ final class PrimaryComponents {
     rollbacks = transactions.backgroundRollbacks();
     suspended = new SuspendedTransactions(transactions, kernel.threads(), hostClock::nanoTime);
     List<UndoSegments.Loser> unfinished = LoggedDdl.recover(transactions, found.get(0).losers());
-    prepared
-        .recover(suspended.recover(unfinished, this::indexOf), this::indexOf)
-        .forEach(transactions::rollBackLater);
+    transactions.rollBackLater(
+        prepared.recover(suspended.recover(unfinished, this::indexOf), this::indexOf));
     hooks.ddlLocks = new DdlLockLog(kernel);
     ddlStatements =
         new DdlRunner(

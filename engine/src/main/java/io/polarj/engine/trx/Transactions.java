@@ -22,6 +22,7 @@ import io.polarj.platform.FormatLevel;
 import io.polarj.platform.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -439,8 +440,17 @@ public final class Transactions {
     rowLocks.releaseAll(rowLocks.writer(found.trxId()));
   }
 
-  /** Queues a loser transaction for rollback in the background. */
-  public void rollBackLater(UndoSegments.Loser loser) {
+  /**
+   * Queues loser transactions for rollback in the background. The smallest come first, because
+   * their clients retry at once and wait for the same rows.
+   */
+  public void rollBackLater(List<UndoSegments.Loser> losers) {
+    losers.stream()
+        .sorted(Comparator.comparingInt(UndoSegments.Loser::records))
+        .forEach(this::rollBackLater);
+  }
+
+  private void rollBackLater(UndoSegments.Loser loser) {
     UndoLease lease = new UndoLease(loser);
     backgroundRollbacks.add(loser.trxId(), () -> rollBackLoser(loser.trxId(), lease));
   }
