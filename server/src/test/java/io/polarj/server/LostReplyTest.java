@@ -450,6 +450,18 @@ final class LostReplyTest {
   }
 
   @Test
+  void releasingASavepointLeavesTheLossToTheCommit() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST);
+        SqlSession session = node.open("mariadb")) {
+      session.run("SET autocommit = 0", INSERT, "SAVEPOINT a");
+      node.crash();
+      session.run("RELEASE SAVEPOINT a");
+      assertThat(session.fails(1213, "COMMIT")).contains("failover");
+      assertThat(session.run(COUNT)).isEqualTo("0");
+    }
+  }
+
+  @Test
   void aCommandWithoutACompleteReceiptIsNotRepeated() throws Exception {
     try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
       requireAtMostOnce(node, "CALL twice()");

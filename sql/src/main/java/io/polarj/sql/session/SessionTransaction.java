@@ -554,8 +554,11 @@ public final class SessionTransaction {
     dropSavepointsFrom(at + 1);
   }
 
+  /** A lost transaction keeps its error pending, because frameworks hide this statement's. */
   public void release(String name) {
-    dropSavepointsFrom(indexOf(name));
+    if (!lost) {
+      dropSavepointsFrom(indexOf(name));
+    }
   }
 
   void interrupt() {
