@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -169,6 +170,17 @@ public final class Warnings {
     diverted = target;
   }
 
+  /** Repeats work whose conditions have already been raised. */
+  public <T> T silently(Supplier<T> work) {
+    Consumer<Entry> enclosing = diverted;
+    diverted = _ -> {};
+    try {
+      return work.get();
+    } finally {
+      diverted = enclosing;
+    }
+  }
+
   private void add(String level, ErrorCode error, Object[] arguments) {
     if (diverted != null || entries.size() < settings.variable(Variables.MAX_ERROR_COUNT)) {
       add(new Entry(level, error.code(), error.message(arguments), error.sqlState(), Map.of()));
@@ -211,7 +223,7 @@ public final class Warnings {
     return errors;
   }
 
-  /** Takes over the area of a session that has moved here from another node. */
+  /** Replaces the area with an earlier state, or with that of a session from another node. */
   public void restore(int newCount, int newErrors, List<Entry> newEntries) {
     dropEntries();
     count = newCount;

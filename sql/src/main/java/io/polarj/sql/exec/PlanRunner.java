@@ -114,7 +114,11 @@ final class PlanRunner {
         if (plan.writes()) {
           before = session.transactions().beforeWrites();
         }
-        run(plan, execution, sink);
+        if (plan.expectation() == null) {
+          run(plan, execution, sink);
+        } else {
+          new AdaptiveRun(session, parameters, source, sink).run(plan, execution, this::run);
+        }
         recorded.executed(execution);
         return;
       }

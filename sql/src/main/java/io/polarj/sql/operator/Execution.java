@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,9 @@ public final class Execution extends EvalContext implements SearchContext {
   /** Opening the operators and cursors of a subquery costs about as much as this many rows. */
   private static final int SUBQUERY_RUN_WORK = 8;
 
+  /** Descending an index for one row of a join. */
+  private static final int LOOKUP_WORK = 2;
+
   private static final int BATCHED_ROWS_PER_ROW = 16;
   private static final int MAX_TICKS_PER_CHECK = 256;
   private static final long CHECK_PERIOD_NANOS = 500_000;
@@ -44,6 +48,7 @@ public final class Execution extends EvalContext implements SearchContext {
   private final long[] workerCounts;
 
   private TableActivity activity;
+  private PlanMonitor monitor;
   private int pastTables;
   private boolean parallelScans;
   private Object[] slots = NO_ROW;
@@ -51,7 +56,7 @@ public final class Execution extends EvalContext implements SearchContext {
   private int ticksPerCheck = 1;
   private long nextCheckTick = 2;
   private long lastCheckNanos;
-  private long subQueryRuns;
+  private long workOfSearches;
   private long batchedRows;
   private Map<SearchRequest, FullTextSearch> searches;
 
@@ -68,6 +73,7 @@ public final class Execution extends EvalContext implements SearchContext {
     this.transaction = parent.transaction;
     this.tables = parent.tables;
     this.activity = parent.activity;
+    this.monitor = parent.monitor;
     this.workerCounts = new long[COUNTERS.length];
   }
 
@@ -77,6 +83,28 @@ public final class Execution extends EvalContext implements SearchContext {
     for (int i = 0; i < pastTables; i++) {
       tables[i] = PastTables.open(tables[i], times.get(i), this);
     }
+  }
+
+  /**
+   * An execution of another plan of the statement, on the same snapshot. {@code ordinals} gives the
+   * position here of each of that plan's tables.
+   */
+  public Execution successor(Object[] parameters, int[] ordinals) {
+    Table[] same = Arrays.stream(ordinals).mapToObj(this::table).toArray(Table[]::new);
+    Execution next = new Execution(parameters, session(), transaction, same);
+    next.pastTables = pastTables;
+    return next;
+  }
+
+  /** See {@link PlanMonitor}. */
+  public PlanMonitor startMonitor(long dueWork, LongConsumer checkpoint) {
+    monitor = new PlanMonitor(this, dueWork, checkpoint);
+    return monitor;
+  }
+
+  /** Null unless the statement may be planned again while it runs. */
+  public PlanMonitor monitor() {
+    return monitor;
   }
 
   /** For a statement that changes no rows, since workers read through its transaction. */
@@ -158,6 +186,10 @@ public final class Execution extends EvalContext implements SearchContext {
       if (transaction != null && workerCounts == null) {
         session().countLocks();
       }
+      // The counts at a checkpoint, and so the next plan, must not depend on the time.
+      if (monitor != null && workerCounts == null && ticks % MAX_TICKS_PER_CHECK == 0) {
+        monitor.check();
+      }
     }
   }
 
@@ -167,18 +199,23 @@ public final class Execution extends EvalContext implements SearchContext {
     boolean fast = now - lastCheckNanos < CHECK_PERIOD_NANOS;
     ticksPerCheck =
         Math.clamp(fast ? 4L * ticksPerCheck : ticksPerCheck / 2, 1, MAX_TICKS_PER_CHECK);
-    nextCheckTick = ticks + ticksPerCheck;
+    nextCheckTick =
+        ticks + Math.min(ticksPerCheck, MAX_TICKS_PER_CHECK - ticks % MAX_TICKS_PER_CHECK);
     lastCheckNanos = now;
     settings().checkInterrupted();
   }
 
   public void countSubQueryRun() {
-    subQueryRuns++;
+    workOfSearches += SUBQUERY_RUN_WORK;
+  }
+
+  public void countLookup() {
+    workOfSearches += LOOKUP_WORK;
   }
 
   /** The work done so far, in rows. */
   public long work() {
-    return ticks + subQueryRuns * SUBQUERY_RUN_WORK + batchedRows / BATCHED_ROWS_PER_ROW;
+    return ticks + workOfSearches + batchedRows / BATCHED_ROWS_PER_ROW;
   }
 
   public Object slot(int number) {

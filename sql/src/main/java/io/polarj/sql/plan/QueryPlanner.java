@@ -26,6 +26,7 @@ import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.batch.BatchChoice;
 import io.polarj.sql.plan.batch.FloatingSums;
 import io.polarj.sql.plan.estimate.Compilation;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.JoinPlanner;
@@ -71,10 +72,15 @@ public final class QueryPlanner extends LevelPlanner {
     if (FloatingSums.readOtherParts(rel)) {
       context.forbidBatches();
     }
+    context.feedback().query(rel);
     Planned planned =
         new QueryPlanner(context, Set.of(), false)
             .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs));
     context.recordCost(context.queryCost().work(planned, context.subQueryPlans()));
+    if (context.feedback().isObserved()) {
+      double work = context.queryCost().asPlanned(planned, context.subQueryPlans());
+      context.feedback().expect(new Expectation(planned.node(), work, context.steps()));
+    }
     return planned.node();
   }
 

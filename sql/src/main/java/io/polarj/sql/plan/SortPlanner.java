@@ -1,6 +1,5 @@
 package io.polarj.sql.plan;
 
-import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.order.LimitNode;
 import io.polarj.sql.operator.order.Limits;
@@ -8,11 +7,17 @@ import io.polarj.sql.operator.order.SortNode;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.Request;
+import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.analysis.UniqueKeys;
+import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.join.PageBeforeJoins;
 import io.polarj.sql.plan.rewrite.LateSelectList;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexNode;
@@ -28,7 +33,17 @@ final class SortPlanner {
 
   Planned plan(Sort sort, Request request) {
     Project late = LateSelectList.ifCheaper(sort);
-    return late == null ? sort(sort, request) : planner.plan(late, request);
+    if (late != null) {
+      return planner.plan(late, request);
+    }
+    Planned planned = sort(sort, request);
+    PlanContext context = planner.context();
+    Sort early = context.rewrites() ? PageBeforeJoins.of(sort) : null;
+    if (early == null || !context.feedback().isRepeatable() || !Subtree.allowsChoice(sort)) {
+      return planned;
+    }
+    Planned paged = sort(early, request);
+    return context.queryCost().of(paged) < context.queryCost().of(planned) ? paged : planned;
   }
 
   private Planned sort(Sort sort, Request request) {
@@ -47,6 +62,13 @@ final class SortPlanner {
     double limit = limited ? planner.rowsRead(sort) : Double.POSITIVE_INFINITY;
     double rowsRead = !limited && asAsked && kept.isEmpty() ? request.rowsRead() : limit;
     List<Request.FieldOrder> deciding = UniqueKeys.shorten(sort.getInput(), order);
+    RelNode source = sort.getInput();
+    while (source instanceof Project || source instanceof Filter) {
+      source = source.getInput(0);
+    }
+    if (source instanceof Join && sort.fetch != null && !collations.isEmpty()) {
+      planner.context().addSortedPage(source);
+    }
     Planned input =
         planner.plan(
             sort.getInput(),
@@ -55,7 +77,7 @@ final class SortPlanner {
                 List.of(),
                 deciding,
                 rowsRead));
-    Limits limits = new Limits(constant(sort.fetch), constant(sort.offset));
+    Limits limits = planner.limits(sort);
     double rows = Math.min(input.rows(), limit);
 
     Planned planned;
@@ -73,9 +95,5 @@ final class SortPlanner {
       planned = new Planned(node, rows, input.cost(), input.ordered() && asAsked);
     }
     return planner.filtered(planned, kept);
-  }
-
-  private Expr constant(RexNode node) {
-    return node == null ? null : planner.compilation().compile(node);
   }
 }

@@ -7,6 +7,7 @@ import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.StatementHeap;
 import io.polarj.sql.metadata.account.Passwords;
+import io.polarj.sql.plan.estimate.Corrections;
 import io.polarj.sql.session.cpu.ProcessorShare;
 import io.polarj.sql.session.monitor.StatementDigest;
 import java.math.BigDecimal;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The statement that a session is running: its text, start time, deadline and KILL flags. Other
@@ -49,6 +51,7 @@ public final class CurrentStatement {
   private boolean hasDeadline;
   private long deadlineNanos;
   private StatementAttributes attributes;
+  private Corrections corrections = Corrections.NONE;
 
   CurrentStatement(ConnectionMemory memory, StatementHeap heap, Clock clock) {
     this.heap = heap;
@@ -131,6 +134,25 @@ public final class CurrentStatement {
     if (bytes > Math.max(planning.bytes(), ConnectionMemory.GUARANTEED_BYTES)) {
       planning.resize(bytes);
     }
+  }
+
+  /** Plans the running statement again, with what its execution has counted. */
+  public <T> T planWith(Corrections counted, Supplier<T> planner) {
+    corrections = counted;
+    try {
+      return planner.get();
+    } finally {
+      corrections = Corrections.NONE;
+    }
+  }
+
+  public Corrections corrections() {
+    return corrections;
+  }
+
+  /** The steps of parsing and planning of the latest outermost statement. */
+  public long steps() {
+    return steps;
   }
 
   /** Counts the largest of the statement's {@link LockLists}. Throws if there is no memory. */

@@ -10,11 +10,16 @@ import io.polarj.sql.batch.pipeline.Pipeline;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Vector;
 import io.polarj.sql.batch.vector.Worker;
+import io.polarj.sql.operator.JoinCounts;
+import io.polarj.sql.operator.JoinStage;
+import io.polarj.sql.operator.PlanMonitor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A hash join, which keeps the order of the probe side. Both inputs have the join's full width, and
@@ -25,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
  * probe side first, and then builds only on the rows that can match.
  *
  * @param condition applies to the pairs of rows with equal keys
+ * @param observed null if the planner cannot learn from the join's counts
  */
 @NullMarked
 public record BatchJoin(
@@ -35,7 +41,8 @@ public record BatchJoin(
     Conjunction condition,
     boolean probeFirst,
     int width,
-    double estimatedRows)
+    double estimatedRows,
+    @Nullable Observed observed)
     implements BatchOperator {
   /** The rows that the join returns for one row of the probe side. */
   public enum Kind {
@@ -62,8 +69,32 @@ public record BatchJoin(
     }
   }
 
+  /** {@code buildsLeft}: whether the build side is the stage's left side, or its added input. */
+  public record Observed(JoinStage stage, boolean buildsLeft) {}
+
   @Override
   public Pipeline open(BatchRun run, List<KeyFilter> filters) {
+    PlanMonitor monitor = run.statement().monitor();
+    if (monitor == null || observed == null) {
+      return open(run, filters, _ -> {});
+    }
+    JoinCounts counts = PlanMonitor.countsOf(observed.stage, run.statement());
+    JoinCounts.Count built = observed.buildsLeft ? counts.left() : counts.input();
+    IntConsumer onBuild =
+        rows -> {
+          built.add(rows);
+          built.finish();
+          monitor.checkNow();
+        };
+    return open(run, filters, onBuild)
+        .map((batch, worker) -> {
+          monitor.addBatch(counts, batch.size(), worker.execution());
+          return batch;
+        });
+  }
+
+  /** {@code onBuild} receives the size of the build side, unless filters have reduced it. */
+  private Pipeline open(BatchRun run, List<KeyFilter> filters, IntConsumer onBuild) {
     List<KeyFilter> ofProbe = new ArrayList<>();
     List<KeyFilter> ofBuild = new ArrayList<>();
     for (KeyFilter filter : filters) {
@@ -87,7 +118,7 @@ public record BatchJoin(
         readFirst = Pipeline.of(whole);
       }
     }
-    JoinTable table = buildTable(ofBuild, run);
+    JoinTable table = buildTable(ofBuild, run, onBuild);
     boolean needsMatch = kind == Kind.INNER || kind == Kind.SEMI;
     if (needsMatch ? table.isEmpty() : kind == Kind.NOT_IN && table.hasNullKey()) {
       return Pipeline.EMPTY;
@@ -100,7 +131,7 @@ public record BatchJoin(
   }
 
   /** The rows of a table have the values of the keys after the build side's own fields. */
-  private JoinTable buildTable(List<KeyFilter> filters, BatchRun run) {
+  private JoinTable buildTable(List<KeyFilter> filters, BatchRun run, IntConsumer onBuild) {
     int[] keyFields = IntStream.range(build.width, build.width + keys.size()).toArray();
     Collected rows =
         new Collected(
@@ -109,6 +140,9 @@ public record BatchJoin(
             IntStream.concat(IntStream.of(build.fields), IntStream.of(keyFields)).toArray(),
             run);
     Batch whole = rows.whole();
+    if (whole != null && whole.size() > 0 && filters.isEmpty()) {
+      onBuild.accept(whole.size());
+    }
     JoinTable table = whole == null ? null : MemoryJoinTable.tryBuild(keys, keyFields, whole, run);
     return table != null ? table : new SpillingJoinTable(keys, keyFields, build, rows, run);
   }

@@ -5,6 +5,7 @@ import io.polarj.sql.error.SqlError;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.value.type.ResultColumn;
 import java.util.List;
@@ -14,6 +15,11 @@ public record AnalyzePlan(StatementPlan plan) implements StatementPlan {
   @Override
   public Basis basis() {
     return plan.basis();
+  }
+
+  @Override
+  public Expectation expectation() {
+    return plan.expectation();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.Limits;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultColumns;
 import io.polarj.sql.session.result.ResultSink;
@@ -25,7 +26,8 @@ record QueryPlan(
     List<ResultColumn> columns,
     boolean writes,
     boolean limited,
-    CountedLimits counted)
+    CountedLimits counted,
+    Expectation expectation)
     implements StatementPlan.Read {
   /**
    * Limits that are applied while all rows are counted. The projections, innermost first, are

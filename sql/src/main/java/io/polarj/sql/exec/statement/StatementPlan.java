@@ -5,6 +5,7 @@ import io.polarj.sql.audit.Footprint;
 import io.polarj.sql.bind.UsedDefinitions;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.plan.estimate.StatisticsUsed;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.plan.estimate.ValueEstimates;
@@ -67,6 +68,11 @@ public interface StatementPlan extends Explainable {
   /** The result columns; empty for a statement without a result set. */
   default List<ResultColumn> columns() {
     return List.of();
+  }
+
+  /** Null unless the statement may be planned again while it runs. */
+  default Expectation expectation() {
+    return null;
   }
 
   @Override

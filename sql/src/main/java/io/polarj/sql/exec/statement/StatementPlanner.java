@@ -106,6 +106,7 @@ public final class StatementPlanner {
             def -> StatementTables.reopen(session, def),
             informationSchema::source);
     context.rewrites(origin.hints().rewrites());
+    context.correct(session.statement().corrections());
     bound.pastTables().forEach(past -> context.addPastTable(past, toStore(past.time(), context)));
     return switch (bound) {
       case BoundQuery query
@@ -193,7 +194,8 @@ public final class StatementPlanner {
             query.columns(),
             query.hasLockingClause(),
             limited,
-            counted == null ? null : new QueryPlan.CountedLimits(counted, selectLists));
+            counted == null ? null : new QueryPlan.CountedLimits(counted, selectLists),
+            context.feedback().expectation());
     if (query.targets().isEmpty()) {
       return plan;
     }

@@ -1,6 +1,7 @@
 package io.polarj.sql.operator.join;
 
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.JoinCounts;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import java.util.List;
@@ -10,15 +11,27 @@ import java.util.List;
  * left rows have the join's full width, and the right rows are copied into them at {@code offset}.
  */
 public record DependentJoinNode(
-    PlanNode left, PlanNode right, int variable, int offset, JoinKind kind, double estimatedRows)
-    implements PlanNode {
+    PlanNode left,
+    PlanNode right,
+    int variable,
+    int offset,
+    JoinKind kind,
+    double estimatedRows,
+    Adaptation adaptation)
+    implements PlanNode, MatchFinder {
 
   @Override
   public RowSource open(Execution execution) {
-    return new NestedLoop(left.open(execution), row -> matches(row, execution), kind);
+    return new NestedLoop(
+        left.open(execution), this, adaptation.other(), kind, adaptation, execution);
   }
 
-  private RowSource matches(Object[] leftRow, Execution execution) {
+  @Override
+  public Matches matches(Execution execution, JoinCounts counts) {
+    return row -> lookUp(row, execution);
+  }
+
+  private RowSource lookUp(Object[] leftRow, Execution execution) {
     execution.outerRow(variable, leftRow);
     RowSource rows = right.open(execution);
     return new RowSource() {

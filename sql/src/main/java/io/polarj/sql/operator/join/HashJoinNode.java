@@ -3,6 +3,7 @@ package io.polarj.sql.operator.join;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.operator.JoinCounts;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.ValueOrder;
@@ -24,12 +25,19 @@ public record HashJoinNode(
     Segments segments,
     Expr condition,
     JoinKind kind,
-    double estimatedRows)
-    implements PlanNode {
+    double estimatedRows,
+    Adaptation adaptation)
+    implements PlanNode, MatchFinder {
 
   @Override
   public RowSource open(Execution execution) {
-    return new Join(left.open(execution), execution);
+    return new NestedLoop(
+        left.open(execution), adaptation.other(), this, kind, adaptation, execution);
+  }
+
+  @Override
+  public Matches matches(Execution execution, JoinCounts counts) {
+    return new Probe(execution, counts.input());
   }
 
   @Override
@@ -47,73 +55,64 @@ public record HashJoinNode(
     return List.of(left, right);
   }
 
-  private RowMultimap build(Execution execution) {
+  private RowMultimap build(Execution execution, JoinCounts.Count count) {
     execution.count(StatusCounter.SELECT_FULL_JOIN);
     RowMultimap table = new RowMultimap(execution.memory());
     try (RowSource rows = right.open(execution)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         execution.tick();
+        count.add(1);
         Object key = ValueOrder.joinKey(row, rightKeys, orders, execution);
         if (key != null) {
           table.add(key, segments.extract(row));
         }
       }
     }
+    count.finish();
     return table;
   }
 
-  private final class Join implements RowSource {
-    private final RowSource probe;
+  private final class Probe implements Matches {
     private final Execution execution;
+    private final JoinCounts.Count buildRows;
+    private final RowSource matches = RowSource.of(this::next);
 
     /** Built for the first left row. */
     private RowMultimap table;
 
     private Object[] leftRow;
     private int candidate = RowMultimap.END;
-    private boolean matched = true;
 
-    Join(RowSource probe, Execution execution) {
-      this.probe = probe;
+    Probe(Execution execution, JoinCounts.Count buildRows) {
       this.execution = execution;
+      this.buildRows = buildRows;
     }
 
     @Override
-    public Object[] next() {
-      while (true) {
-        while (candidate != RowMultimap.END) {
-          execution.tick();
-          Object[] joined = segments.join(leftRow, table.row(candidate));
-          candidate = table.next(candidate);
-          if (condition == null || condition.holds(joined, execution)) {
-            matched = true;
-            if (kind != JoinKind.ANTI) {
-              return joined;
-            }
-            candidate = RowMultimap.END;
-          }
-        }
-        if (kind.keepsUnmatched() && !matched) {
-          matched = true;
-          return leftRow;
-        }
-        leftRow = probe.next();
-        if (leftRow == null) {
-          matched = true;
-          return null;
-        }
-        if (table == null) {
-          table = build(execution);
-        }
-        matched = false;
-        Object key = ValueOrder.joinKey(leftRow, leftKeys, orders, execution);
-        candidate = key == null ? RowMultimap.END : table.first(key);
+    public RowSource of(Object[] row) {
+      if (table == null) {
+        table = build(execution, buildRows);
       }
+      leftRow = row;
+      Object key = ValueOrder.joinKey(row, leftKeys, orders, execution);
+      candidate = key == null ? RowMultimap.END : table.first(key);
+      return matches;
+    }
+
+    private Object[] next() {
+      while (candidate != RowMultimap.END) {
+        execution.tick();
+        Object[] joined = segments.join(leftRow, table.row(candidate));
+        candidate = table.next(candidate);
+        if (condition == null || condition.holds(joined, execution)) {
+          return joined;
+        }
+      }
+      return null;
     }
 
     @Override
     public void close() {
-      probe.close();
       if (table != null) {
         table.close();
       }

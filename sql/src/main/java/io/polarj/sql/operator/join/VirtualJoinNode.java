@@ -14,7 +14,9 @@ public record VirtualJoinNode(
   @Override
   public RowSource open(Execution execution) {
     VirtualScanNode.Lookup lookup = table.newLookup(execution);
-    return lookup.closedWith(new NestedLoop(input.open(execution), lookup::rows, kind));
+    return lookup.closedWith(
+        new NestedLoop(
+            input.open(execution), (_, _) -> lookup::rows, null, kind, Adaptation.NONE, execution));
   }
 
   @Override

@@ -11,7 +11,9 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.ScanNode;
 import io.polarj.sql.operator.TableAccess;
+import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.FirstRows;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
@@ -185,6 +187,14 @@ public abstract class LevelPlanner {
                     conditions, ImmutableBitSet.of(), columns, List.of(), Double.POSITIVE_INFINITY)
                 .rest());
     return conditions.stream().sorted(Comparator.comparing(rest::contains)).toList();
+  }
+
+  public Limits limits(Sort sort) {
+    Limits written =
+        new Limits(
+            sort.fetch == null ? null : compilation.compile(sort.fetch),
+            sort.offset == null ? null : compilation.compile(sort.offset));
+    return sort instanceof FirstRows ? written.includingSkipped() : written;
   }
 
   /** The number of input rows that a LIMIT and its OFFSET read, if it is known at planning time. */

@@ -40,9 +40,13 @@ public final class Subtree {
 
   /** The tables that the tree reads, except in subqueries. */
   public static Stream<PolarTable> tables(RelNode rel) {
+    return scans(rel).map(scan -> scan.getTable().unwrap(PolarTable.class));
+  }
+
+  public static Stream<TableScan> scans(RelNode rel) {
     return rel instanceof TableScan scan
-        ? Stream.of(scan.getTable().unwrap(PolarTable.class))
-        : rel.getInputs().stream().flatMap(Subtree::tables);
+        ? Stream.of(scan)
+        : rel.getInputs().stream().flatMap(Subtree::scans);
   }
 
   /** The subqueries in the tree's expressions, without those nested in them. */

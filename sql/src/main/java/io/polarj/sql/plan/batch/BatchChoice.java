@@ -13,15 +13,18 @@ import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.operator.order.RowOrder;
 import io.polarj.sql.operator.order.SortNode;
 import io.polarj.sql.plan.access.LevelPlanner;
+import io.polarj.sql.plan.analysis.Conditions;
 import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.DistinctValues;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.estimate.QueryCost;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
 import io.polarj.sql.plan.rewrite.LateSelectList;
+import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -30,6 +33,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -57,6 +61,8 @@ public final class BatchChoice {
 
   private static final double BOXED_FIELD_COST = 0.03;
 
+  private record Key(RelNode rel, Request request, boolean enclosed) {}
+
   private final LevelPlanner level;
   private final BiFunction<RelNode, Request, Planned> byRows;
 
@@ -78,9 +84,30 @@ public final class BatchChoice {
   }
 
   public Planned plan(RelNode rel, Request request) {
+    return isMemoized(rel, request)
+        ? level
+            .context()
+            .memo()
+            .get(new Key(rel, request, enclosed), Planned.class, () -> choose(rel, request))
+        : choose(rel, request);
+  }
+
+  /** Every level of nesting has an operator other than these, which cost little to plan again. */
+  private boolean isMemoized(RelNode rel, Request request) {
+    return !(rel instanceof Filter || rel instanceof Project || rel.getInputs().isEmpty())
+        && !level.returnsStoredRows()
+        && request.conditions().stream().allMatch(LogicalRewrites::plain);
+  }
+
+  private Planned choose(RelNode rel, Request request) {
     boolean wasEnclosed = enclosed;
     boolean part = isPart(rel, request);
-    enclosed = part || (enclosed && BatchPlanner.hasBatchForm(rel)) || FloatingSums.areIn(rel);
+    boolean readsAll =
+        rel instanceof Aggregate || rel instanceof Sort || Double.isInfinite(request.rowsRead());
+    enclosed =
+        (part && readsAll)
+            || (enclosed && BatchPlanner.hasBatchForm(rel))
+            || FloatingSums.areIn(rel);
     try {
       Planned rows = byRows.apply(rel, request);
       return part ? cheaper(rel, request, rows) : rows;
@@ -93,14 +120,14 @@ public final class BatchChoice {
     return switch (rel) {
       case Aggregate _ -> BatchPlanner.hasBatchForm(rel);
       case Sort sort -> BatchPlanner.isTop(sort) && LateSelectList.ifCheaper(sort) == null;
-      case Filter _, Join _, TableScan _ -> !enclosed && Double.isInfinite(request.rowsRead());
+      case Filter _, Join _, TableScan _ ->
+          !enclosed && (Double.isInfinite(request.rowsRead()) || request.order().isEmpty());
       default -> false;
     };
   }
 
-  private boolean mayReplace(RelNode rel, Request request, Planned rows) {
-    return !stopsEarly(rel, request, rows)
-        && !FloatingSums.areBelow(rel)
+  private static boolean mayReplace(RelNode rel, Request request) {
+    return !FloatingSums.areBelow(rel)
         && Subtree.allowsChoice(rel)
         && Subtree.hasNoEffects(rel)
         && References.freeVariables(rel).isEmpty()
@@ -114,17 +141,34 @@ public final class BatchChoice {
         && !references.correlated();
   }
 
-  /** The cost of such a plan is that of all its rows, of which only the first are read. */
-  private static boolean stopsEarly(RelNode rel, Request request, Planned rows) {
+  /** The share of the row plan that runs before its consumer stops reading. */
+  private double shareRead(RelNode rel, Request request, Planned rows) {
     PlanNode top = rows.node();
     while (top instanceof RowWiseNode step) {
       top = step.input();
     }
     if (top instanceof AggregateNode || top instanceof SortNode) {
-      return false;
+      return 1;
     }
-    return rel instanceof Sort
-        || (Double.isFinite(request.rowsRead()) && (request.order().isEmpty() || rows.ordered()));
+    if (rel instanceof Sort) {
+      // The order of an index suits every value of a cached plan's filter.
+      return beginsWithSort(top) ? 1 : 0;
+    }
+    if (Double.isInfinite(request.rowsRead()) || !(request.order().isEmpty() || rows.ordered())) {
+      return 1;
+    }
+    double groups =
+        rel instanceof Aggregate aggregate
+            ? DistinctValues.of(aggregate.getInput(), aggregate.getGroupSet(), level.context())
+                * Conditions.selectivity(request.conditions())
+            : 0;
+    return Math.min(
+        1, request.rowsRead() / (groups > 0 ? Math.min(groups, rows.rows()) : rows.rows()));
+  }
+
+  private static boolean beginsWithSort(PlanNode node) {
+    return node instanceof SortNode
+        || (!node.inputs().isEmpty() && beginsWithSort(node.inputs().getFirst()));
   }
 
   private Planned cheaper(RelNode rel, Request request, Planned rows) {
@@ -135,10 +179,16 @@ public final class BatchChoice {
     }
     boolean forced = mode == BatchMode.FORCED;
     double rowCost = context.queryCost().of(rows) + subQueryWork(rel, request, rows, List.of());
-    if ((!forced && rowCost < MIN_ROW_COST) || !mayReplace(rel, request, rows)) {
+    if (!forced && rowCost < MIN_ROW_COST) {
       return rows;
     }
-    context.countBatchPlan();
+    double share = shareRead(rel, request, rows);
+    if (share < 1) {
+      rowCost = Math.min(rowCost, rows.cost() * share);
+    }
+    if ((share < 1 && (forced || rowCost < MIN_ROW_COST)) || !mayReplace(rel, request)) {
+      return rows;
+    }
     context.values().hasRival();
     BatchPlanner planner = new BatchPlanner(level, forced);
     Planned batches =
@@ -219,10 +269,7 @@ public final class BatchChoice {
                 .map(key ->
                     new Request.FieldOrder(key.getFieldIndex(), key.direction.isDescending()))
                 .toList());
-    Limits limits =
-        new Limits(
-            level.compilation().compile(sort.fetch),
-            sort.offset == null ? null : level.compilation().compile(sort.offset));
+    Limits limits = level.limits(sort);
     Candidate top = planner.top(sort, order, limits);
     ImmutableBitSet fields =
         request

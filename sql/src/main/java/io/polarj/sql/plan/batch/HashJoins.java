@@ -4,6 +4,7 @@ import io.polarj.sql.batch.join.BatchJoin;
 import io.polarj.sql.plan.join.EqualityKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
@@ -21,10 +22,20 @@ record HashJoins(BatchPlanner planner, int width) {
   /** {@code rows} estimates the result. For NOT IN, the only condition is the equality. */
   Candidate join(
       BatchJoin.Kind kind, Side probe, Side build, List<RexNode> conditions, double rows) {
+    return join(kind, probe, build, conditions, rows, () -> null);
+  }
+
+  Candidate join(
+      BatchJoin.Kind kind,
+      Side probe,
+      Side build,
+      List<RexNode> conditions,
+      double rows,
+      Supplier<BatchJoin.@Nullable Observed> observed) {
     List<EqualityKey> keys = new ArrayList<>();
     List<RexNode> rest = new ArrayList<>();
     for (RexNode condition : conditions) {
-      EqualityKey key = key(condition, probe, build);
+      EqualityKey key = key(condition, probe.fields, build.fields);
       if (key != null) {
         keys.add(key);
       } else {
@@ -57,7 +68,8 @@ record HashJoins(BatchPlanner planner, int width) {
               planner.kernels().conjunction(rest),
               probeFirst,
               width,
-              rows);
+              rows,
+              observed.get());
         });
   }
 
@@ -68,13 +80,13 @@ record HashJoins(BatchPlanner planner, int width) {
         kept.intersect(side.fields).toArray());
   }
 
-  @Nullable EqualityKey key(RexNode condition, Side probe, Side build) {
+  @Nullable EqualityKey key(RexNode condition, ImmutableBitSet probe, ImmutableBitSet build) {
     return EqualityKey.of(
         condition, left -> readsOnly(left, probe), right -> readsOnly(right, build));
   }
 
-  private boolean readsOnly(RexNode node, Side side) {
+  private boolean readsOnly(RexNode node, ImmutableBitSet fields) {
     ImmutableBitSet read = planner.level().compilation().references(node).fields();
-    return !read.isEmpty() && side.fields.contains(read);
+    return !read.isEmpty() && fields.contains(read);
   }
 }

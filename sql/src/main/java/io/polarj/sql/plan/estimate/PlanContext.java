@@ -41,9 +41,6 @@ public final class PlanContext {
   /** No range of a smaller table makes a statement a report. */
   private static final double LARGE_TABLE_ROWS = 10_000;
 
-  /** A batch plan repeats the planning of its parts, which nesting would multiply. */
-  private static final int MAX_BATCH_PLANS = 128;
-
   private record ColumnOf(long table, int column) {}
 
   private record Narrowing(RelNode subQuery, List<RexNode> conditions) {}
@@ -67,8 +64,12 @@ public final class PlanContext {
   private boolean reusable = true;
   private final Map<ColumnOf, RexNode> generations = new HashMap<>();
   private int slots;
-  private int batchPlans;
+  private long steps;
+  private boolean allowsBatches = true;
+  private Feedback feedback;
+  private final PlanMemo memo = new PlanMemo();
   private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
+  private final Set<RelNode> sortedPages = new HashSet<>(0);
   private final Set<RelNode> joinedSubQueries = new HashSet<>(0);
   private final Map<RelNode, Planned> subQueryEstimates = new HashMap<>();
   private final Map<Narrowing, RelNode> narrowedSubQueries = new HashMap<>();
@@ -88,6 +89,7 @@ public final class PlanContext {
     this.parametersKnown = parametersKnown;
     this.subQueries = subQueries;
     this.locking = locking;
+    this.feedback = new Feedback(locking, Corrections.NONE);
     this.engine = engine;
     this.opener = opener;
     this.virtualTables = virtualTables;
@@ -95,7 +97,29 @@ public final class PlanContext {
 
   /** Throws after KILL or the statement's deadline. */
   public void step() {
+    steps++;
     peek.session().planning().step();
+  }
+
+  /** The work of the planner so far. A step costs about as much as a row of a table scan. */
+  public long steps() {
+    return steps;
+  }
+
+  public PlanMemo memo() {
+    return memo;
+  }
+
+  public Feedback feedback() {
+    return feedback;
+  }
+
+  /** The counts hold for this execution's values, so a plan that uses them is not cached. */
+  public void correct(Corrections corrections) {
+    if (!corrections.isEmpty()) {
+      feedback = new Feedback(locking, corrections);
+      reusable = false;
+    }
   }
 
   /** The tables that executions open, in the order of their ordinals. */
@@ -296,22 +320,24 @@ public final class PlanContext {
     return locking.mayChange(table, engine.catalog());
   }
 
-  /**
-   * OFF for a statement that changes rows, allows no rewrites, or has used up its comparisons of
-   * plans.
-   */
+  /** OFF for a statement that changes rows, or allows no rewrites. */
   public BatchMode batchMode() {
-    return rewrites && batchPlans < MAX_BATCH_PLANS && locking.isQuery()
+    return rewrites && allowsBatches && locking.isQuery()
         ? peek.session().variable(QueryVariables.BATCH_EXECUTION)
         : BatchMode.OFF;
   }
 
   public void forbidBatches() {
-    batchPlans = MAX_BATCH_PLANS;
+    allowsBatches = false;
   }
 
-  public void countBatchPlan() {
-    batchPlans++;
+  /** Notes that the rows of a join go straight to ORDER BY with LIMIT. */
+  public void addSortedPage(RelNode join) {
+    sortedPages.add(join);
+  }
+
+  public boolean isSortedPage(RelNode join) {
+    return sortedPages.contains(join);
   }
 
   public int newSlot() {

@@ -42,6 +42,17 @@ public final class QueryCost {
     return total;
   }
 
+  /** Like {@link #work(Planned, Collection)}, but batches count with their own cost. */
+  public double asPlanned(Planned root, Collection<SubQueryPlan> subQueries) {
+    double total = work(root, subQueries) - saved(root.node(), savingsOfBatches);
+    for (SubQueryPlan subQuery : subQueries) {
+      if (subQuery.perRow() == null) {
+        total -= saved(subQuery.materialized(), savingsOfBatches);
+      }
+    }
+    return Math.max(of(root), total);
+  }
+
   /** Like {@link #of}, but batches count as the rows that they replace. */
   public double work(Planned planned) {
     return of(planned) + saved(planned.node(), savingsOfBatches);

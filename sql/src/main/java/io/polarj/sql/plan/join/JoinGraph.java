@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class JoinGraph {
   private final RelDataType row;
   private final List<JoinInput> inputs = new ArrayList<>();
   private final List<ImmutableBitSet> predecessors = new ArrayList<>();
+  private final List<ImmutableBitSet> linked = new ArrayList<>();
   private final List<ImmutableBitSet> neighbors = new ArrayList<>();
 
   /** For each optional input, the fields of the other side of its join. */
@@ -69,6 +71,9 @@ public final class JoinGraph {
     equalColumns = new EqualColumns(placed);
     for (int i = 0; i < inputs.size(); i++) {
       predecessors.add(requiredByOuterJoin(i));
+    }
+    for (int i = 0; i < inputs.size(); i++) {
+      linked.add(findLinked(i));
       neighbors.add(findNeighbors(i));
     }
     addHintedOrder();
@@ -189,6 +194,15 @@ public final class JoinGraph {
     return read.isEmpty() ? inputsOf(preservedFields.get(input)) : read;
   }
 
+  private ImmutableBitSet findLinked(int input) {
+    ImmutableBitSet.Builder found = predecessors.get(input).rebuild();
+    inputsOfPlaced.stream().filter(used -> used.get(input)).forEach(found::addAll);
+    IntStream.range(0, inputs.size())
+        .filter(i -> predecessors.get(i).get(input))
+        .forEach(found::set);
+    return found.build();
+  }
+
   private ImmutableBitSet findNeighbors(int input) {
     ImmutableBitSet.Builder found = predecessors.get(input).rebuild();
     inputsOfPlaced.stream().filter(used -> used.get(input)).forEach(found::addAll);
@@ -251,9 +265,40 @@ public final class JoinGraph {
     return !joined.get(input) && joined.contains(predecessors.get(input));
   }
 
-  /** The inputs that share a condition with this one, directly or through equal columns. */
-  ImmutableBitSet neighbors(int input) {
-    return neighbors.get(input);
+  /** The inputs that share a written condition with this one. */
+  ImmutableBitSet linked(int input) {
+    return linked.get(input);
+  }
+
+  /** The joined inputs that the conditions for adding this one read. */
+  ImmutableBitSet partners(ImmutableBitSet joined, int input) {
+    JoinInput added = inputs.get(input);
+    List<RexNode> conditions = newConditions(joined, input);
+    return inputsOf(
+            compilation.fields(added.optional() ? concat(conditions, added.on()) : conditions))
+        .clear(input);
+  }
+
+  /**
+   * Caches what is planned for adding an input. That depends on few of the joined inputs, so most
+   * orders share their steps. {@code plan} receives those inputs.
+   */
+  public <S> BiFunction<ImmutableBitSet, Integer, S> steps(
+      BiFunction<ImmutableBitSet, Integer, S> plan) {
+    record Key(ImmutableBitSet joined, int input) {}
+    Map<Key, S> steps = new HashMap<>();
+    return (joined, input) -> {
+      Key near = new Key(joined.intersect(neighbors.get(input)), input);
+      S step = steps.get(near);
+      if (step == null) {
+        // The estimate for a key from several inputs also uses the columns that equal them.
+        ImmutableBitSet partners = partners(near.joined, input);
+        Key least = partners.cardinality() == 1 ? new Key(partners, input) : near;
+        step = steps.computeIfAbsent(least, _ -> plan.apply(least.joined, input));
+        steps.put(near, step);
+      }
+      return step;
+    };
   }
 
   /** The inputs whose position matters. The others are optional, remove no row, and come last. */

@@ -1,142 +1,155 @@
 package io.polarj.sql.plan.join;
 
-import io.polarj.sql.plan.estimate.Planned;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.function.BinaryOperator;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Searches the left-deep orders of a join: all of them, by dynamic programming, for up to {@link
- * #EXHAUSTIVE} significant inputs, and otherwise by adding the cheapest next input. An order with
- * fewer cross products always wins, because an estimate of one row can be wrong by any factor.
+ * Searches the orders of a join, for rows and for batches. Dynamic programming adds one input at a
+ * time, and keeps as many sets of each size as a fixed budget allows: all of them in a small join,
+ * and fewer as the join grows. If it cannot keep all, it only has to beat the {@link LinearOrder}s.
+ *
+ * <p>An order with fewer cross products always wins, because an estimate of one row can be wrong by
+ * any factor.
  */
-final class JoinOrder {
-  private static final int EXHAUSTIVE = 8;
+@NullMarked
+public final class JoinOrder<P extends JoinOrder.Prefix> {
+  /** The most joins of a prefix and an input that each of the two searches costs. */
+  private static final int BUDGET = 12_288;
 
-  /** MySQL's limit. In a larger join, each greedy step compares only a few inputs. */
-  private static final int FULLY_GREEDY = 61;
+  /** The first inputs of an order. */
+  public interface Prefix {
+    ImmutableBitSet joined();
 
-  private static final int FEW_CANDIDATES = 8;
-  private static final double OUTPUT_ROW_COST = 0.1;
+    int crossProducts();
 
-  /**
-   * The first inputs of an order. Its operators are made only if it is chosen. {@code singleRow}:
-   * whether they have at most one row, whatever the tables hold.
-   */
-  record Partial(
-      ImmutableBitSet joined,
-      boolean singleRow,
-      int crossProducts,
-      double rows,
-      double cost,
-      Supplier<Planned> builder) {
-    static final Comparator<Partial> BEST_FIRST =
-        Comparator.comparingInt(Partial::crossProducts).thenComparingDouble(Partial::cost);
-
-    /** {@code share}: the fraction of the input's rows that will be read. */
-    static Partial start(int input, boolean singleRow, Planned planned, double share) {
-      double rows = Math.max(Math.min(1, planned.rows()), planned.rows() * share);
-      return new Partial(
-          ImmutableBitSet.of(input), singleRow, 0, rows, planned.cost() * share, () -> planned);
-    }
-
-    /** {@code lookup} is null for a hash join. {@code share} is as in {@link #start}. */
-    Partial extend(int input, JoinStep step, JoinStep.Lookup lookup, double share) {
-      double newRows = step.rows(rows) * share;
-      return new Partial(
-          joined.set(input),
-          singleRow && step.matchesAtMostOnce(),
-          crossProducts + (singleRow || step.hasKey() ? 0 : 1),
-          newRows,
-          cost + step.cost(lookup, rows) * share + newRows * OUTPUT_ROW_COST,
-          () -> step.build(lookup, build()));
-    }
-
-    Planned build() {
-      return builder.get();
-    }
+    double cost();
   }
 
-  private final JoinPlanner joins;
-  private final JoinGraph graph;
-  private final ImmutableBitSet significant;
+  /** The costs of the joins on rows, or of those on batches. */
+  public interface Model<P> {
+    P extend(P prefix, int input);
 
-  JoinOrder(JoinPlanner joins) {
-    this.joins = joins;
-    this.graph = joins.graph();
-    this.significant = graph.significantInputs();
+    /** The factor by which the input multiplies the rows. */
+    double growth(ImmutableBitSet joined, int input);
+
+    /** A guess of what the input will add to the cost, to compare prefixes of different inputs. */
+    double laterCost(P prefix, int input);
+  }
+
+  private record Ranked<P extends Prefix>(P prefix, double cost) {}
+
+  private final Comparator<P> bestFirst =
+      Comparator.<P>comparingInt(Prefix::crossProducts).thenComparingDouble(Prefix::cost);
+  private final JoinGraph graph;
+  private final Model<P> model;
+  private final ImmutableBitSet searched;
+
+  /** The inputs that are not {@code searched} come last. */
+  public JoinOrder(JoinGraph graph, Model<P> model, ImmutableBitSet searched) {
+    this.graph = graph;
+    this.model = model;
+    this.searched = searched;
   }
 
   /** The cheapest complete order with one of these beginnings, or null if there is none. */
-  Partial cheapest(List<Partial> starts) {
-    if (starts.isEmpty()) {
-      return null;
+  public @Nullable P cheapest(List<P> starts) {
+    int size = searched.cardinality();
+    int width = BUDGET / (size * size);
+    P best = search(starts, width, setsOfMiddleSize(size) > width ? linear(starts) : null);
+    while (best != null && best.joined().cardinality() < graph.inputs().size()) {
+      int next = 0;
+      while (!graph.mayFollow(best.joined(), next)) {
+        next++;
+      }
+      best = model.extend(best, next);
     }
-    Partial partial =
-        significant.cardinality() <= EXHAUSTIVE
-            ? exhaustive(starts)
-            : greedy(Collections.min(starts, Comparator.comparingDouble(Partial::rows)));
-    ImmutableBitSet all = ImmutableBitSet.range(graph.inputs().size());
-    while (!partial.joined().equals(all)) {
-      partial = extensions(partial, all).findFirst().orElseThrow();
-    }
-    return partial;
+    return best;
   }
 
-  private Stream<Partial> extensions(Partial partial, ImmutableBitSet candidates) {
-    return candidates.asList().stream()
-        .filter(input -> graph.mayFollow(partial.joined(), input))
-        .map(input -> {
-          JoinStep step = joins.step(input, partial.joined());
-          return partial.extend(input, step, step.choose(partial.rows()), 1);
-        });
+  private static double setsOfMiddleSize(int size) {
+    double sets = 1;
+    for (int i = 0; i < size / 2; i++) {
+      sets = sets * (size - i) / (i + 1);
+    }
+    return sets;
   }
 
-  private Partial exhaustive(List<Partial> starts) {
-    NavigableMap<ImmutableBitSet, Partial> best =
-        new TreeMap<>(
-            Comparator.comparingInt(ImmutableBitSet::cardinality)
-                .thenComparing(Comparator.naturalOrder()));
-    Consumer<Partial> offer =
-        partial ->
-            best.merge(
-                partial.joined().intersect(significant),
-                partial,
-                (old, found) -> Partial.BEST_FIRST.compare(found, old) < 0 ? found : old);
-    starts.forEach(offer);
-    while (!best.firstKey().equals(significant)) {
-      extensions(best.pollFirstEntry().getValue(), significant).forEach(offer);
-    }
-    return best.get(significant);
+  private boolean beats(P prefix, @Nullable P bound) {
+    return bound == null || bestFirst.compare(prefix, bound) < 0;
   }
 
-  /** Inputs that share a condition with the joined ones are preferred. */
-  private ImmutableBitSet greedyCandidates(ImmutableBitSet joined) {
-    if (significant.cardinality() <= FULLY_GREEDY) {
-      return significant;
+  private @Nullable P linear(List<P> starts) {
+    P best = null;
+    for (P start : mostPromising(starts, BUDGET / searched.cardinality())) {
+      if (beats(start, best)) {
+        P prefix = start;
+        for (int input : new LinearOrder(graph, searched, start.joined()).inputs(model::growth)) {
+          prefix = model.extend(prefix, input);
+          if (!beats(prefix, best)) {
+            break;
+          }
+        }
+        best = beats(prefix, best) ? prefix : best;
+      }
     }
-    return ImmutableBitSet.of(
-        significant.asList().stream()
-            .filter(input -> graph.mayFollow(joined, input))
-            .sorted(Comparator.comparing(input -> !graph.neighbors(input).intersects(joined)))
-            .limit(FEW_CANDIDATES)
-            .toList());
+    return best;
   }
 
-  private Partial greedy(Partial start) {
-    Partial partial = start;
-    while (!partial.joined().contains(significant)) {
-      partial =
-          extensions(partial, greedyCandidates(partial.joined()))
-              .min(Partial.BEST_FIRST)
-              .orElseThrow();
+  /** Returns {@code bound}, which is a complete order, unless it finds a better one. */
+  private @Nullable P search(List<P> starts, int width, @Nullable P bound) {
+    List<Map<ImmutableBitSet, P>> bySize = new ArrayList<>();
+    for (int size = 0; size <= searched.cardinality(); size++) {
+      bySize.add(new TreeMap<>());
     }
-    return partial;
+    starts.forEach(start -> offer(start, bound, bySize));
+    for (Map<ImmutableBitSet, P> prefixes : bySize.subList(0, searched.cardinality())) {
+      for (P prefix : mostPromising(prefixes.values(), width)) {
+        for (int input : searched) {
+          if (graph.mayFollow(prefix.joined(), input)) {
+            offer(model.extend(prefix, input), bound, bySize);
+          }
+        }
+      }
+      prefixes.clear();
+    }
+    P found = bySize.getLast().get(searched);
+    return found != null ? found : bound;
+  }
+
+  private void offer(P prefix, @Nullable P bound, List<Map<ImmutableBitSet, P>> bySize) {
+    if (beats(prefix, bound)) {
+      ImmutableBitSet set = prefix.joined().intersect(searched);
+      bySize.get(set.cardinality()).merge(set, prefix, BinaryOperator.minBy(bestFirst));
+    }
+  }
+
+  private Collection<P> mostPromising(Collection<P> prefixes, int count) {
+    if (prefixes.size() <= count) {
+      return prefixes;
+    }
+    return prefixes.stream()
+        .map(prefix -> new Ranked<>(prefix, prefix.cost() + laterCost(prefix)))
+        .sorted(
+            Comparator.<Ranked<P>>comparingInt(ranked -> ranked.prefix.crossProducts())
+                .thenComparingDouble(Ranked::cost))
+        .limit(count)
+        .map(Ranked::prefix)
+        .toList();
+  }
+
+  private double laterCost(P prefix) {
+    double cost = 0;
+    for (int input : searched.except(prefix.joined())) {
+      cost += model.laterCost(prefix, input);
+    }
+    return cost;
   }
 }

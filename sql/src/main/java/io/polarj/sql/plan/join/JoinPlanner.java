@@ -9,12 +9,13 @@ import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.TableScan;
@@ -30,23 +31,55 @@ public final class JoinPlanner {
   /** A plan that stops early reads everything if rows are rarer than estimated. */
   private static final double EARLY_STOP_MARGIN = 2;
 
-  private record StepKey(int input, ImmutableBitSet joinedNeighbors) {}
+  /** Descending an index, and reading a row. */
+  private static final double LEAST_LOOKUP_COST = 3;
+
+  /** Converting one row from a batch. */
+  private static final double LEAST_ROW_COST = 0.5;
+
+  /** The costs for the search. */
+  private final class Costs implements JoinOrder.Model<PartialJoin> {
+    @Override
+    public PartialJoin extend(PartialJoin prefix, int input) {
+      JoinStep step = step(input, prefix.joined());
+      return prefix.extend(input, step, step.choose(prefix.rows()), 1);
+    }
+
+    @Override
+    public double growth(ImmutableBitSet joined, int input) {
+      return step(input, joined).growth();
+    }
+
+    @Override
+    public double laterCost(PartialJoin prefix, int input) {
+      return prefix.rows() + Math.min(alone(input).cost(), prefix.rows() * LEAST_LOOKUP_COST);
+    }
+  }
 
   private final LevelPlanner planner;
+  private final Join join;
   private final Request request;
   private final JoinGraph graph;
   private final int width;
   private final RequiredFields needs;
   private final Planned[] alone;
-  private final Map<StepKey, JoinStep> steps = new HashMap<>();
+  private final JoinFeedback feedback;
+  private final BiFunction<ImmutableBitSet, Integer, JoinStep> steps;
 
   public JoinPlanner(LevelPlanner planner, Join join, Request request) {
     this.planner = planner;
+    this.join = join;
     this.request = request;
     this.graph = new JoinGraph(planner.compilation(), join, request.conditions());
     this.width = join.getRowType().getFieldCount();
     this.needs = request.needs().plus(graph.fieldsOfConditions());
     this.alone = new Planned[graph.inputs().size()];
+    this.feedback = new JoinFeedback(planner, graph);
+    this.steps = graph.steps((joined, input) -> new JoinStep(this, input, joined));
+  }
+
+  JoinFeedback feedback() {
+    return feedback;
   }
 
   LevelPlanner planner() {
@@ -67,19 +100,19 @@ public final class JoinPlanner {
   }
 
   public Planned plan() {
-    JoinOrder.Partial constant = singleRow();
+    PartialJoin constant = singleRow();
     if (constant != null && constant.joined().cardinality() == alone.length) {
       Planned row = constant.build();
       return planner.filtered(
           new Planned(row.node(), row.rows(), row.cost(), true), graph.afterJoin());
     }
-    JoinOrder search = new JoinOrder(this);
-    JoinOrder.Partial complete =
+    JoinOrder<PartialJoin> search = new JoinOrder<>(graph, new Costs(), graph.significantInputs());
+    PartialJoin complete =
         search.cheapest(firstInputs().mapToObj(i -> start(i, alone(i), 1)).toList());
     double rowsRead = request.rowsRead() / Conditions.selectivity(graph.afterJoin());
     double share = Math.min(1, EARLY_STOP_MARGIN * rowsRead / complete.rows());
     double cost = complete.cost() + sortCost(complete.rows(), rowsRead);
-    JoinOrder.Partial early = search.cheapest(streamingStarts(constant, share));
+    PartialJoin early = search.cheapest(streamingStarts(constant, share));
     boolean streams =
         early != null && early.cost() < cost && early.crossProducts() <= complete.crossProducts();
     Planned planned =
@@ -92,8 +125,8 @@ public final class JoinPlanner {
     return streams ? planner.context().queryCost().stopsEarly(filtered, early.cost()) : filtered;
   }
 
-  private JoinOrder.Partial start(int input, Planned planned, double share) {
-    return JoinOrder.Partial.start(input, hasAtMostOneRow(input), planned, share);
+  private PartialJoin start(int input, Planned planned, double share) {
+    return PartialJoin.start(input, hasAtMostOneRow(input), planned, share);
   }
 
   /** Whether that holds by construction, and not only by an estimate. */
@@ -111,8 +144,8 @@ public final class JoinPlanner {
   }
 
   /** The beginnings that deliver rows in the requested order, costed for a share of their rows. */
-  private List<JoinOrder.Partial> streamingStarts(JoinOrder.Partial constant, double share) {
-    List<JoinOrder.Partial> starts = new ArrayList<>();
+  private List<PartialJoin> streamingStarts(PartialJoin constant, double share) {
+    List<PartialJoin> starts = new ArrayList<>();
     if (request.order().isEmpty() && share == 1) {
       return starts;
     }
@@ -123,6 +156,8 @@ public final class JoinPlanner {
         if (order.isEmpty() || first.ordered()) {
           boolean streams = Subtree.joinsTables(graph.inputs().get(i).rel());
           starts.add(start(i, first, streams ? share : 1));
+        } else if (share < 1 && maySortFirstTable()) {
+          Optional.ofNullable(SortedStart.of(this, i, order, share)).ifPresent(starts::add);
         }
       }
     }
@@ -132,9 +167,15 @@ public final class JoinPlanner {
     return starts;
   }
 
+  /** Only a sort compares the cost of such a plan with that of batches. */
+  private boolean maySortFirstTable() {
+    PlanContext context = planner.context();
+    return context.isSortedPage(join) && context.rewrites() && context.feedback().isRepeatable();
+  }
+
   /** The join of all tables of which unique keys select at most one row, or null. */
-  private JoinOrder.Partial singleRow() {
-    JoinOrder.Partial partial =
+  private PartialJoin singleRow() {
+    PartialJoin partial =
         firstInputs()
             .filter(i -> alone(i).node() instanceof ScanNode scan && scan.access().point())
             .mapToObj(i -> start(i, alone(i), 1))
@@ -154,8 +195,7 @@ public final class JoinPlanner {
   }
 
   /** After a single row, the next table's index decides the order. */
-  private void addOrderedLookups(
-      JoinOrder.Partial constant, double share, List<JoinOrder.Partial> starts) {
+  private void addOrderedLookups(PartialJoin constant, double share, List<PartialJoin> starts) {
     ImmutableBitSet fixed = graph.fields(constant.joined());
     if (request.order().stream().allMatch(key -> fixed.get(key.field()))) {
       starts.add(constant);
@@ -189,12 +229,9 @@ public final class JoinPlanner {
     return order;
   }
 
-  /** Only the joined neighbors affect a step, so most join orders share their steps. */
-  JoinStep step(int input, ImmutableBitSet joined) {
+  private JoinStep step(int input, ImmutableBitSet joined) {
     planner.context().step();
-    return steps.computeIfAbsent(
-        new StepKey(input, joined.intersect(graph.neighbors(input))),
-        key -> new JoinStep(this, input, key.joinedNeighbors()));
+    return steps.apply(joined, input);
   }
 
   /** The plan for all rows of an input that satisfy its own conditions. */
@@ -206,6 +243,18 @@ public final class JoinPlanner {
   }
 
   private Planned plan(int position, List<Request.FieldOrder> order, double rowsRead) {
+    Planned planned = estimated(position, order, rowsRead);
+    double rows = feedback.rows(position, planned.rows());
+    return rows == planned.rows()
+        ? planned
+        : new Planned(
+            planned.node(),
+            rows,
+            Math.max(planned.cost(), rows * LEAST_ROW_COST),
+            planned.ordered());
+  }
+
+  private Planned estimated(int position, List<Request.FieldOrder> order, double rowsRead) {
     JoinInput input = graph.inputs().get(position);
     List<RexNode> conditions =
         input.optional()

@@ -1,12 +1,17 @@
 package io.polarj.sql.plan.join;
 
+import io.polarj.engine.api.LockMode;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.expr.Expr;
+import io.polarj.sql.operator.JoinStage;
 import io.polarj.sql.operator.PlanNode;
+import io.polarj.sql.operator.join.Adaptation;
 import io.polarj.sql.operator.join.DependentJoinNode;
 import io.polarj.sql.operator.join.HashJoinNode;
 import io.polarj.sql.operator.join.IndexJoinNode;
 import io.polarj.sql.operator.join.JoinKind;
+import io.polarj.sql.operator.join.MatchFinder;
 import io.polarj.sql.operator.join.Segments;
 import io.polarj.sql.operator.join.VirtualJoinNode;
 import io.polarj.sql.operator.order.ValueOrder;
@@ -20,7 +25,7 @@ import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.Planned;
-import io.polarj.sql.plan.rewrite.Correlation;
+import io.polarj.sql.plan.estimate.ScanLocking;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +46,18 @@ final class JoinStep {
   /** Opening the operators of a nested plan for one row. */
   private static final double NESTED_PLAN_COST = 2;
 
-  /** Each level of nested outer joins doubles the planning time of the levels below it. */
-  private static final int MAX_NESTED_TABLES = 6;
+  /** A grouping costs less for one key than for all, even if no index finds the key's rows. */
+  private static final double NARROW_GROUPS = 0.25;
+
+  /** A join does not change its method for less work than this. */
+  private static final double NEGLIGIBLE_COST = 2000;
+
+  /** The share of a planned hash table's cost that is first spent on lookups, which may suffice. */
+  private static final double LOOKUP_SHARE = 0.125;
 
   /** Makes the operator that joins the input to the left rows. */
   interface Operator {
-    PlanNode over(PlanNode left, double estimatedRows);
+    PlanNode over(PlanNode left, double estimatedRows, Adaptation adaptation);
   }
 
   /**
@@ -56,6 +67,7 @@ final class JoinStep {
    * @param locksLess whether a hash join would also lock rows that join with nothing
    * @param keyed whether the left row narrows the search. Otherwise each lookup reads the same
    *     rows.
+   * @param ordered whether the plan relies on the order of the matches
    */
   record Lookup(
       double cost,
@@ -63,6 +75,7 @@ final class JoinStep {
       boolean single,
       boolean locksLess,
       boolean keyed,
+      boolean ordered,
       Operator operator) {}
 
   private final JoinPlanner joins;
@@ -81,6 +94,10 @@ final class JoinStep {
   private final TableHints.JoinMethod hinted;
   private final int position;
   private final Lookup lookup;
+
+  // What an earlier run of the statement has counted.
+  private final OptionalDouble countedSelectivity;
+  private final double countedLookupCost;
 
   /** What a hash join needs. A lookup of one row for one row is planned without it. */
   private record Hashing(boolean hasKey, double matches) {}
@@ -102,6 +119,11 @@ final class JoinStep {
         input.hints().map(TableHints::joinMethod).filter(Objects::nonNull).findFirst().orElse(null);
     this.position = position;
     this.lookup = hinted == TableHints.JoinMethod.HASH ? null : findLookup();
+    this.countedSelectivity = joins.feedback().selectivity(joined, position);
+    this.countedLookupCost =
+        Math.max(
+            joins.feedback().lookupCost(joined, position),
+            countedSelectivity.isEmpty() || matchesAtMostOnce() ? 0 : hashing().matches());
   }
 
   private Planned own() {
@@ -157,12 +179,14 @@ final class JoinStep {
         path.point(),
         paths.locks() && cost < own().cost(),
         path.point() || !path.rest().containsAll(shared) || path.cost() < own().cost(),
-        (left, rows) ->
+        !order.isEmpty(),
+        (left, rows, adaptation) ->
             new IndexJoinNode(
                 left,
                 planner.access(table, paths, path, input.offset(), joins.width(), joins.needs()),
                 kind,
-                rows));
+                rows,
+                adaptation));
   }
 
   private Lookup nameLookup() {
@@ -177,29 +201,22 @@ final class JoinStep {
         false,
         false,
         true,
-        (left, rows) -> new VirtualJoinNode(left, access.node(joins.width()), kind, rows));
+        false,
+        (left, rows, _) -> new VirtualJoinNode(left, access.node(joins.width()), kind, rows));
   }
 
-  /** Plans a nested join or a merged view with the known fields as constants. */
+  /** Plans a nested join or a view with the known fields as constants. */
   private Lookup nestedLookup() {
-    if (shared.isEmpty()
-        || !planner.context().rewrites()
-        || !conditions.stream().allMatch(c -> LogicalRewrites.plain(c) && Subtree.allowsChoice(c))
-        || !Subtree.joinsTables(input.rel())
-        || Subtree.tables(input.rel()).count() > MAX_NESTED_TABLES
-        || !Subtree.allowsChoice(input.rel())) {
+    NestedPlan plan =
+        shared.isEmpty()
+            ? null
+            : NestedPlan.of(
+                planner, input, conditions, joins.needs().slice(input.offset(), input.width()));
+    double share = Subtree.joinsTables(input.rel()) ? 1 : NARROW_GROUPS;
+    if (plan == null || plan.planned().cost() >= own().cost() * share) {
       return null;
     }
-    Correlation correlation = new Correlation(input.rel().getCluster(), known::get);
-    List<RexNode> local = Conditions.shift(correlation.apply(conditions), -input.offset());
-    Planned nested =
-        planner.nested(
-            Conditions.filter(input.rel(), local),
-            correlation.variable(),
-            joins.needs().slice(input.offset(), input.width()));
-    if (nested.cost() >= own().cost()) {
-      return null;
-    }
+    Planned nested = plan.planned();
     double cost = nested.cost() / (kind == JoinKind.ANTI ? Math.max(1, nested.rows()) : 1);
     return new Lookup(
         cost + NESTED_PLAN_COST,
@@ -207,14 +224,18 @@ final class JoinStep {
         false,
         false,
         true,
-        (left, rows) ->
+        false,
+        (left, rows, adaptation) ->
             new DependentJoinNode(
-                left, nested.node(), correlation.variable(), input.offset(), kind, rows));
+                left, nested.node(), plan.variable(), input.offset(), kind, rows, adaptation));
   }
 
   private double estimateMatches(boolean hashed) {
     JoinGraph graph = joins.graph();
     Planned own = own();
+    if (countedSelectivity.isPresent()) {
+      return own.rows() * countedSelectivity.getAsDouble();
+    }
     OptionalDouble selectivity =
         new JoinEstimates(planner.compilation(), planner.context(), graph)
             .selectivity(shared, known, input);
@@ -237,6 +258,12 @@ final class JoinStep {
     return joinedRows(leftRows) * Conditions.selectivity(afterwards);
   }
 
+  /** The rows for each of many left rows. */
+  double growth() {
+    double matches = kind == JoinKind.ANTI ? 1 : hashing().matches();
+    return Math.max(input.optional() ? 1 : 0, matches) * Conditions.selectivity(afterwards);
+  }
+
   /** The lookup to use for that many left rows, or null for a hash table. */
   Lookup choose(double leftRows) {
     return lookup != null
@@ -251,7 +278,7 @@ final class JoinStep {
 
   double cost(Lookup method, double leftRows) {
     if (method != null) {
-      return leftRows * method.cost();
+      return leftRows * Math.max(method.cost(), countedLookupCost);
     }
     Planned own = own();
     return own.cost()
@@ -261,15 +288,68 @@ final class JoinStep {
   }
 
   /** Every method keeps the order of the left rows. */
-  Planned build(Lookup method, Planned left) {
+  Planned build(Lookup method, PartialJoin before) {
+    Planned left = before.build();
     double rows = joinedRows(left.rows());
-    PlanNode node =
-        method == null ? hashJoin(left.node(), rows) : method.operator().over(left.node(), rows);
+    Adaptation adaptation =
+        before.singleRow() && matchesAtMostOnce()
+            ? Adaptation.NONE
+            : adaptation(method, before, left, rows);
+    PlanNode node = operator(method, left.node(), rows, adaptation);
     double cost = left.cost() + cost(method, left.rows());
     return planner.filtered(new Planned(node, rows, cost, left.ordered()), afterwards);
   }
 
-  private PlanNode hashJoin(PlanNode left, double rows) {
+  private PlanNode operator(Lookup method, PlanNode left, double rows, Adaptation adaptation) {
+    return method == null
+        ? hashJoin(left, rows, adaptation)
+        : method.operator().over(left, rows, adaptation);
+  }
+
+  /** Either method costs a small multiple of the better one, whatever the number of left rows. */
+  private Adaptation adaptation(Lookup method, PartialJoin before, Planned left, double rows) {
+    if (!mayAdapt()) {
+      return Adaptation.NONE;
+    }
+    double lookupCost = lookup == null ? 0 : cost(lookup, 1);
+    JoinStage stage =
+        kind == JoinKind.ANTI
+            ? null
+            : joins
+                .feedback()
+                .stage(before.joined(), left.rows(), position, own().rows(), rows, lookupCost);
+    double budget =
+        method == null
+            ? (own().cost() + own().rows() * HASH_BUILD_COST - NEGLIGIBLE_COST) * LOOKUP_SHARE
+            : cost(null, left.rows()) + NEGLIGIBLE_COST;
+    boolean hasBothMethods =
+        hinted == null
+            && input.virtualTable() == null
+            && lookup != null
+            && lookup.keyed()
+            && hashing().hasKey()
+            && (method == null ? lookupCost < budget : !method.ordered() && !before.singleRow())
+            && conditions.stream().allMatch(LogicalRewrites::plain)
+            && !StoredCalls.inAny(conditions);
+    return hasBothMethods
+            && operator(method == null ? lookup : null, left.node(), rows, Adaptation.NONE)
+                instanceof MatchFinder other
+        ? new Adaptation(stage, other, budget)
+        : new Adaptation(stage, null, 0);
+  }
+
+  /** Whether the query may read other rows of the input than those that its plan names. */
+  private boolean mayAdapt() {
+    ScanLocking locking = planner.context().locking();
+    return planner.context().rewrites()
+        && locking.isQuery()
+        && Subtree.hasNoEffects(input.rel())
+        && !Subtree.contains(
+            input.rel(),
+            rel -> rel instanceof TableScan scan && locking.resolve(scan).lock() != LockMode.NONE);
+  }
+
+  private PlanNode hashJoin(PlanNode left, double rows, Adaptation adaptation) {
     List<EqualityKey> keys = new ArrayList<>();
     List<RexNode> rest = new ArrayList<>();
     for (RexNode condition : shared) {
@@ -290,7 +370,8 @@ final class JoinStep {
         new Segments(new int[] {input.offset(), input.width()}),
         planner.conjunction(rest),
         kind,
-        rows);
+        rows,
+        adaptation);
   }
 
   private EqualityKey hashKey(RexNode condition) {

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.rewrite;
 
+import io.polarj.sql.plan.analysis.FirstRows;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.analysis.UniqueKeys;
@@ -31,7 +32,8 @@ public final class LateSelectList {
 
   /** Returns null unless that can save work, and has no other effect. */
   public static Project ifCheaper(Sort sort) {
-    if (!(withoutRedundantDistinct(sort.getInput()) instanceof Project list)) {
+    if (sort instanceof FirstRows
+        || !(withoutRedundantDistinct(sort.getInput()) instanceof Project list)) {
       return null;
     }
     List<Integer> keys = sort.getCollation().getKeys();
