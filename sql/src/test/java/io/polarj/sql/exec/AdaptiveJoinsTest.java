@@ -97,6 +97,25 @@ final class AdaptiveJoinsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          p.r3 IN (SELECT id FROM s1 WHERE code = 1)              | 16000
+          EXISTS (SELECT 1 FROM s1 WHERE id = p.r3 AND code = 1)  | 16000
+          p.grown = 0                                             | 28800
+          """)
+  void subqueryOrStaleFilterThatKeepsManyRowsIsNoticed(String condition, int lookupsOfFirstPlan) {
+    String query =
+        "SELECT SUM(t.r1), MAX(r.code) FROM s3 p JOIN s3 t ON t.id = p.code JOIN s2 r ON r.id = t.r2 WHERE "
+            + condition;
+    Work work = Work.of(db, query);
+    assertThat(work.answer()).isEqualTo(fixedAnswer(query));
+    assertThat(work.batchRuns()).isPositive();
+    assertThat(work.lookups()).isLessThan(lookupsOfFirstPlan * 2 / 3);
+  }
+
   @Test
   void preparedStatementAndSelectIntoStartOverToo() {
     String expected = fixedAnswer(TOTALS + 1);

@@ -150,11 +150,12 @@ final class JoinSearchTest {
   @ValueSource(
       strings = {
         "SELECT rider, SUM(fare) fare FROM trip t JOIN dock d ON d.id = t.dock GROUP BY rider",
+        "SELECT rider, SUM(fare) OVER (PARTITION BY rider ORDER BY id) fare FROM trip",
         "SELECT rider, fare FROM trip WHERE tariff = 1 UNION ALL SELECT rider, -fare FROM trip",
         "SELECT t.rider, d.zone fare FROM trip t LEFT JOIN (dock d LEFT JOIN"
             + " (dock e JOIN tariff f ON f.id = e.zone) ON e.id = d.zone) ON d.id = t.dock"
       })
-  void viewOfGroupsUnionsOrOuterJoinsIsLookedUp(String view) {
+  void viewWithOtherOperatorsIsLookedUp(String view) {
     String rest =
         "SUM(fare) FROM rider r LEFT JOIN (" + view + ") v ON v.rider = r.id WHERE club = 7";
     Work work = Work.of(db, "SELECT " + rest);

@@ -4,7 +4,6 @@ import io.polarj.engine.api.LockMode;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.plan.analysis.Subtree;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Feedback {
   private final ScanLocking locking;
   private final Corrections corrections;
-  private final Map<PolarTable, Integer> numbers = new IdentityHashMap<>(0);
+  private final IdentityHashMap<PolarTable, Integer> numbers = new IdentityHashMap<>(0);
   private @Nullable RelNode unexamined;
   private boolean repeatable;
   private boolean observed;

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.join;
 
+import io.polarj.sql.bind.rel.WindowRel;
 import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Conditions;
@@ -68,7 +69,7 @@ record NestedPlan(Planned planned, int variable) {
     return Optional.of(new NestedPlan(planned, correlation.variable()));
   }
 
-  /** Whether the tree is a union or a grouping of joined tables, which a condition may pass. */
+  /** Whether the tree is a union, grouping or window of joined tables. A key may pass these. */
   private static boolean combinesTables(RelNode rel) {
     return switch (rel) {
       case Project _, Filter _ -> combinesTables(rel.getInput(0));
@@ -79,6 +80,10 @@ record NestedPlan(Planned planned, int variable) {
               && Subtree.joinsTables(groups.getInput())
               && groups.getAggCallList().stream()
                   .noneMatch(call -> Aggregates.roundsByOrder(call, groups.getInput()));
+      case WindowRel window ->
+          Subtree.joinsTables(window.getInput())
+              && window.calls().stream()
+                  .noneMatch(call -> Aggregates.roundsByOrder(call.function(), window.getInput()));
       default -> false;
     };
   }
