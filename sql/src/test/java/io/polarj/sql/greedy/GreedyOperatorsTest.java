@@ -47,7 +47,7 @@ final class GreedyOperatorsTest implements CountingJvm.Scenario {
       SELECT g, MIN(k) FROM # GROUP BY g
       SELECT MIN(k) FROM # WHERE g = 1 AND CRC32(k) < 0
       SELECT (SELECT MAX(k) FROM # WHERE g = a.g) FROM # a
-      SELECT a.id FROM # a JOIN # b ON b.id = a.id AND b.k + a.k < 0 ORDER BY a.s LIMIT 1
+      SELECT a.id FROM # a JOIN # b USING (id) JOIN # c USING (id) WHERE c.k + b.k < a.g ORDER BY a.s LIMIT 1
       SELECT COUNT(*) FROM # a JOIN # b ON a.s = b.s
       SELECT COUNT(*) FROM # a LEFT JOIN # b ON a.s < b.s
       SELECT COUNT(*) FROM # a JOIN # b FORCE INDEX (g) ON a.g = b.g AND a.s < b.s

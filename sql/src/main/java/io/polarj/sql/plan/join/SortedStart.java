@@ -80,7 +80,8 @@ final class SortedStart {
                 pageRows),
             joins.width(),
             input.offset());
-    double cost = STARTUP_COST + planner.context().queryCost().of(first);
+    double onRows = all.cost() + Orders.sortCost(rows, (double) pageRows);
+    double cost = STARTUP_COST + Math.min(onRows, first.cost());
     Planned sorted = new Planned(node, rows, cost, true);
     return new PartialJoin(
         ImmutableBitSet.of(position), false, 0, Math.max(1, rows * share), cost, () -> sorted);
