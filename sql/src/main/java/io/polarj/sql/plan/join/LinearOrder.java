@@ -118,7 +118,7 @@ final class LinearOrder {
       while (!isReady(wanted.get(at), joined)) {
         at++;
       }
-      order.add(wanted.remove(at));
+      order.add(wanted.remove(/* index */ at));
       joined = joined.set(order.getLast());
     }
     return order;
