@@ -52,29 +52,27 @@ public final class PageBeforeJoins {
 
   /** Null if the page cannot move below any join of the tree. */
   private @Nullable RelNode paged(RelNode rel, List<RexNode> keys, List<RexNode> conditions) {
-    switch (rel) {
+    return switch (rel) {
       case Project project when conditions.isEmpty() -> {
         List<RexNode> below = RelOptUtil.pushPastProject(keys, project);
-        return over(rel, areMovable(below) ? paged(project.getInput(), below, conditions) : null);
+        yield over(rel, areMovable(below) ? paged(project.getInput(), below, conditions) : null);
       }
       case Filter filter when areMovable(List.of(filter.getCondition())) -> {
         List<RexNode> all = new ArrayList<>(Conditions.split(filter.getCondition()));
         all.addAll(conditions);
-        return paged(filter.getInput(), keys, all);
+        yield paged(filter.getInput(), keys, all);
       }
       case Join join
           when join.getJoinType() == JoinRelType.LEFT
               && readLeft(join, keys)
               && readLeft(join, conditions) -> {
         RelNode left = paged(join.getLeft(), keys, conditions);
-        return join.copy(
+        yield join.copy(
             join.getTraitSet(),
             List.of(left != null ? left : page(join.getLeft(), keys, conditions), join.getRight()));
       }
-      default -> {
-        return null;
-      }
-    }
+      default -> null;
+    };
   }
 
   private static @Nullable RelNode over(RelNode rel, @Nullable RelNode input) {
