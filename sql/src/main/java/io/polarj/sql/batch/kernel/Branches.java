@@ -3,12 +3,10 @@ package io.polarj.sql.batch.kernel;
 import io.polarj.sql.batch.vector.Batch;
 import io.polarj.sql.batch.vector.Form;
 import io.polarj.sql.batch.vector.Vector;
-import io.polarj.sql.batch.vector.Vectors;
+import io.polarj.sql.batch.vector.Worker;
 import io.polarj.sql.expr.Truth;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** The operators of {@code Logic}. Each operand is evaluated for the rows that reach it there. */
@@ -20,6 +18,26 @@ public final class Branches {
     return until(0, operands);
   }
 
+  /** An AND whose operands raise nothing, so that a condition can drop a row at its first NULL. */
+  public static Kernel quietAnd(List<Kernel> operands) {
+    Kernel and = and(operands);
+    return new Kernel() {
+      @Override
+      public Vector eval(Batch batch, Worker worker) {
+        return and.eval(batch, worker);
+      }
+
+      @Override
+      public int[] matches(Batch batch, Worker worker) {
+        int[] rows = operands.getFirst().matches(batch, worker);
+        for (int i = 1; i < operands.size() && rows.length > 0; i++) {
+          rows = Case.take(rows, operands.get(i).matches(batch.select(rows), worker));
+        }
+        return rows;
+      }
+    };
+  }
+
   public static Kernel or(List<Kernel> operands) {
     return until(1, operands);
   }
@@ -29,21 +47,31 @@ public final class Branches {
     return (batch, worker) -> {
       long[] results = new long[batch.size()];
       Arrays.fill(results, 1 - deciding);
-      int[] open = IntStream.range(0, batch.size()).toArray();
+      int[] open = Case.allRows(batch.size());
       for (int i = 0; i < operands.size() && open.length > 0; i++) {
         long[] truths = truths(operands.get(i).eval(batch.select(open), worker));
-        int[] undecided = new int[open.length];
-        int count = 0;
-        for (int at = 0; at < open.length; at++) {
-          long truth = truths[at] == Vector.NULL ? Vector.NULL : truths[at] == 0 ? 0 : 1;
-          results[open[at]] = truth == 1 - deciding ? results[open[at]] : truth;
-          undecided[count] = open[at];
-          count += truth == deciding ? 0 : 1;
-        }
-        open = Arrays.copyOf(undecided, count);
+        open = undecided(open, truths, deciding, results);
       }
       return Vector.integers(results);
     };
+  }
+
+  /** Notes the truths of the open rows in the results, and returns the rows that remain open. */
+  private static int[] undecided(int[] open, long[] truths, long deciding, long[] results) {
+    int[] rows = new int[open.length];
+    int count = 0;
+    for (int at = 0; at < open.length; at++) {
+      rows[count] = open[at];
+      if (truths[at] == Vector.NULL) {
+        results[open[at]] = Vector.NULL;
+        count++;
+      } else {
+        long remains = Bits.isNonZero(truths[at]) ^ deciding;
+        results[open[at]] = (results[open[at]] & -remains) | (deciding & (remains - 1));
+        count += (int) remains;
+      }
+    }
+    return count == rows.length ? rows : Arrays.copyOf(rows, count);
   }
 
   private static long[] truths(Vector vector) {
@@ -72,38 +100,6 @@ public final class Branches {
       long[] truths = new long[numbers.length];
       Arrays.setAll(truths, row -> numbers[row] == Vector.NULL ? 1 : 0);
       return Vector.integers(truths);
-    };
-  }
-
-  /** The operands are alternating conditions and results, followed by the ELSE result. */
-  public static Kernel caseOf(List<Kernel> operands) {
-    return (batch, worker) -> {
-      List<Vector> results = new ArrayList<>();
-      int[] positions = new int[batch.size()];
-      int computed = 0;
-      int[] open = IntStream.range(0, batch.size()).toArray();
-      for (int i = 0; open.length > 0; i += 2) {
-        Batch rest = batch.select(open);
-        boolean last = i == operands.size() - 1;
-        int[] chosen =
-            last
-                ? IntStream.range(0, open.length).toArray()
-                : operands.get(i).matches(rest, worker);
-        if (chosen.length > 0) {
-          results.add(operands.get(last ? i : i + 1).eval(rest.select(chosen), worker));
-        }
-        int[] undecided = new int[open.length - chosen.length];
-        for (int at = 0, taken = 0; at < open.length; at++) {
-          if (taken < chosen.length && chosen[taken] == at) {
-            positions[open[at]] = computed++;
-            taken++;
-          } else {
-            undecided[at - taken] = open[at];
-          }
-        }
-        open = undecided;
-      }
-      return Vectors.concat(results).take(positions);
     };
   }
 }

@@ -19,6 +19,11 @@ public interface Kernel {
     return eval(batch, worker);
   }
 
+  /** Whether the expression reads no field. */
+  default boolean isConstant() {
+    return false;
+  }
+
   /** Uses another kernel for the batches that this one cannot evaluate. */
   default Kernel orElse(Kernel other) {
     return new WithFallback(this, other);

@@ -20,7 +20,7 @@ public record Like(int field, Kernel pattern, Collation collation) implements Ke
       throw new Unsuitable();
     }
     Vector texts = batch.field(field);
-    Groups distinct = Groups.of(texts.size(), List.of(texts));
+    Groups distinct = batch.groups(List.of(texts));
     Runnable check = worker::checkInterrupted;
     long[] truths = new long[distinct.count()];
     for (int i = 0; i < truths.length; i++) {

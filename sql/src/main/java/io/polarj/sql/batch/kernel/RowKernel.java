@@ -10,7 +10,9 @@ import io.polarj.sql.error.SqlException;
 import io.polarj.sql.expr.DeferredConditions;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.LargeValues;
+import io.polarj.sql.expr.Truth;
 import io.polarj.sql.memory.HeapSize;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -35,8 +37,37 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
 
   @Override
   public Vector eval(Batch batch, Worker worker) {
-    Groups inputs =
-        Groups.of(batch.size(), determinants.stream().map(key -> key.eval(batch, worker)).toList());
+    Groups inputs = inputs(batch, worker);
+    Vector distinct = Vectors.of(results(inputs, batch, worker));
+    return inputs.count() == batch.size() ? distinct : distinct.take(inputs.ids());
+  }
+
+  @Override
+  public int[] matches(Batch batch, Worker worker) {
+    Groups inputs = inputs(batch, worker);
+    @Nullable Object[] results = results(inputs, batch, worker);
+    int[] truths = new int[results.length];
+    for (int i = 0; i < truths.length; i++) {
+      truths[i] = Truth.isTrue(results[i]) ? 1 : 0;
+    }
+    return rowsOf(inputs.ids(), truths);
+  }
+
+  private static int[] rowsOf(int[] inputs, int[] truths) {
+    int[] rows = new int[inputs.length];
+    int count = 0;
+    for (int row = 0; row < rows.length; row++) {
+      rows[count] = row;
+      count += truths[inputs[row]];
+    }
+    return count == rows.length ? rows : Arrays.copyOf(rows, count);
+  }
+
+  private Groups inputs(Batch batch, Worker worker) {
+    return batch.groups(determinants.stream().map(key -> key.eval(batch, worker)).toList());
+  }
+
+  private @Nullable Object[] results(Groups inputs, Batch batch, Worker worker) {
     Evaluation rows = new Evaluation(batch, worker);
     @Nullable Object[] results = new Object[inputs.count()];
     BitSet warning = new BitSet(0);
@@ -53,8 +84,12 @@ public record RowKernel(Expr expression, int[] fields, List<Kernel> determinants
     if (!warning.isEmpty()) {
       rows.repeat(inputs, warning);
     }
-    Vector distinct = Vectors.of(results);
-    return results.length == batch.size() ? distinct : distinct.take(inputs.ids());
+    return results;
+  }
+
+  @Override
+  public boolean isConstant() {
+    return fields.length == 0;
   }
 
   @Override

@@ -41,7 +41,11 @@ public final class Batch {
   /** The batch whose rows these are, if any. */
   private record Selection(Batch batch, int[] rows) {}
 
+  /** At most one for each field. Immutable, so threads that share a batch may race to add one. */
+  private record Grouping(List<Vector> keys, Groups groups, @Nullable Grouping next) {}
+
   private @Nullable Selection selection;
+  private @Nullable Grouping groupings;
   private IntUnaryOperator positions = IntUnaryOperator.identity();
   private long heapBytes;
 
@@ -75,6 +79,20 @@ public final class Batch {
 
   public List<Vector> fields(int[] indexes) {
     return IntStream.of(indexes).mapToObj(this::field).toList();
+  }
+
+  /** Groups the rows once, however many expressions read the same vectors. */
+  public Groups groups(List<Vector> keys) {
+    for (Grouping known = groupings; known != null; known = known.next) {
+      if (known.keys.equals(keys)) {
+        return known.groups;
+      }
+    }
+    Groups groups = Groups.of(size, keys);
+    if (keys.size() == 1 && Arrays.asList(fields).contains(keys.getFirst())) {
+      groupings = new Grouping(keys, groups, groupings);
+    }
+    return groups;
   }
 
   /** See {@link Vector#take}. */

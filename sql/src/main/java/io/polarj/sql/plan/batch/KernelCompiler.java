@@ -7,6 +7,7 @@ import io.polarj.sql.batch.BatchScan;
 import io.polarj.sql.batch.join.JoinKey;
 import io.polarj.sql.batch.kernel.Arithmetic;
 import io.polarj.sql.batch.kernel.Branches;
+import io.polarj.sql.batch.kernel.Case;
 import io.polarj.sql.batch.kernel.Compare;
 import io.polarj.sql.batch.kernel.Conjunction;
 import io.polarj.sql.batch.kernel.FieldKernels;
@@ -170,12 +171,17 @@ final class KernelCompiler {
       return null;
     }
     return switch (call.getKind()) {
-      case AND -> Branches.and(operands(call));
+      case AND ->
+          call.getOperands().stream().noneMatch(each -> each.isA(SqlKind.OR))
+                  && QuietConditions.raisesNothing(call)
+              ? Branches.quietAnd(operands(call))
+              : Branches.and(operands(call));
       case OR -> Branches.or(operands(call));
       case NOT -> Branches.not(operands(call).getFirst());
       case IS_NULL -> Branches.isNull(operands(call).getFirst());
       case IS_NOT_NULL -> Branches.not(Branches.isNull(operands(call).getFirst()));
-      case CASE -> Branches.caseOf(operands(call));
+      case CASE -> new Case(operands(call), type(call).scale());
+      case COALESCE -> Case.coalesce(operands(call), type(call).scale());
       default -> Compare.outcomes(call.getKind()) != 0 ? comparison(call) : arithmetic(call);
     };
   }
