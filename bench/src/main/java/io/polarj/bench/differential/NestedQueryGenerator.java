@@ -14,16 +14,9 @@ import org.jspecify.annotations.NullMarked;
  * canonical form.
  */
 @NullMarked
-final class NestedQueryGenerator {
+final class NestedQueryGenerator implements NestedQueries {
   private static final int DEPTH = 3;
   private static final int ROWS = 14;
-
-  /** {@code views} create the views that the query reads. The items of IN subqueries are marked. */
-  record Case(List<String> views, String with, String body) {
-    Query query(String hint) {
-      return new Query(with + "SELECT " + hint + body);
-    }
-  }
 
   /**
    * {@code ordered}: whether rows with equal values of {@code v} have the same order in any plan.
@@ -41,8 +34,8 @@ final class NestedQueryGenerator {
     this.family = family;
   }
 
-  /** The statements that create the tables. */
-  List<String> tables() {
+  @Override
+  public List<String> tables() {
     List<String> statements = new ArrayList<>(List.of("DROP TABLE IF EXISTS t0, t1"));
     for (int i = 0; i < 2; i++) {
       statements.add(
@@ -59,7 +52,8 @@ final class NestedQueryGenerator {
     return statements;
   }
 
-  Case next() {
+  @Override
+  public Case next() {
     views.clear();
     commonTables.clear();
     names = 0;
@@ -69,7 +63,10 @@ final class NestedQueryGenerator {
     String body =
         "r.k, r.n, CONCAT(v) FROM %s%s r WHERE %s"
             .formatted(join, source(depth).sql(), condition(List.of("r"), DEPTH + 1 - depth));
-    return new Case(List.copyOf(views), with(), body);
+    // MySQL rounds the quotients of an IN subquery if it materializes them.
+    boolean comparesQuotients =
+        family.value().contains("/") && (views + with() + body).matches(".*\\.v (NOT )?IN \\(.*");
+    return new Case(List.copyOf(views), with(), body, !comparesQuotients);
   }
 
   private String with() {
@@ -105,7 +102,7 @@ final class NestedQueryGenerator {
     String a = "a" + names++;
     String from = " FROM " + input.sql() + " " + a;
     String keys = " FROM " + groupable(input) + " " + a;
-    return switch (random.nextInt(13)) {
+    return switch (random.nextInt(14)) {
       case 0 ->
           new Rows("SELECT k, n, v" + from + " WHERE " + predicate(a + ".v"), input.ordered());
       case 1 -> unordered("SELECT n k, k n, v" + from + " WHERE " + condition(List.of(a), depth));
@@ -147,6 +144,12 @@ final class NestedQueryGenerator {
                   + " WHERE b.n = "
                   + a
                   + ".k");
+      // A view or common table expression is then read twice, once for each outer row.
+      case 11 ->
+          unordered(
+              "SELECT k, (SELECT MAX(b.n) FROM %s b WHERE b.%s %s %s.k) n, v FROM %s %s"
+                  .formatted(
+                      input.sql(), pick("k; n"), pick("=; =; <; <=>"), a, canonical(input), a));
       default -> join(from, a, oneIn(2) ? input : source(depth - 1));
     };
   }
@@ -184,7 +187,12 @@ final class NestedQueryGenerator {
     String other = visible.get(random.nextInt(visible.size()));
     String column = pick(".k; .n; .v");
     return switch (random.nextInt(depth == 0 ? 5 : 10)) {
-      case 0, 1 -> predicate(row + ".v");
+      case 0 -> predicate(row + ".v");
+      case 1 ->
+          oneIn(2)
+              ? predicate(row + ".v")
+              : "((%s AND %s.n > 1) OR (%s AND %s.k < 9))"
+                  .formatted(predicate(row + ".v"), row, predicate(row + ".v"), row);
       case 2 -> predicate(other + ".v");
       case 3 -> "%s.n %s %s.k".formatted(row, pick("=; <; <>; <=>"), other);
       case 4 -> row.equals(other) ? row + ".k < 9" : row + column + " = " + other + column;

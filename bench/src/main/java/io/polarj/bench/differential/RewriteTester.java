@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 record RewriteTester(ScratchDatabase subject, @Nullable ScratchDatabase reference, long seed) {
   private static final int ROUNDS_PER_TABLE = 40;
 
+  /** Computed columns get as many rounds as this many families of values. */
+  private static final int COMPUTED_SHARE = 3;
+
   /** MySQL fails with it on some joins of a common table expression that has INTERSECT. */
   private static final int STORAGE_ENGINE_ERROR = 1030;
 
@@ -27,9 +30,11 @@ record RewriteTester(ScratchDatabase subject, @Nullable ScratchDatabase referenc
     Findings findings = new Findings();
     Random random = new Random(seed);
     for (int done = 0; done < rounds; done += ROUNDS_PER_TABLE) {
-      VariantFamily family =
-          VariantFamily.ALL.get(done / ROUNDS_PER_TABLE % VariantFamily.ALL.size());
-      NestedQueryGenerator generator = new NestedQueryGenerator(random, family);
+      int family = done / ROUNDS_PER_TABLE % (VariantFamily.ALL.size() + COMPUTED_SHARE);
+      NestedQueries generator =
+          family < VariantFamily.ALL.size()
+              ? new NestedQueryGenerator(random, VariantFamily.ALL.get(family))
+              : new ComputedColumnQueries(random);
       List<String> tables = generator.tables();
       define(tables);
       for (int round = done; round < Math.min(rounds, done + ROUNDS_PER_TABLE); round++) {
@@ -39,7 +44,7 @@ record RewriteTester(ScratchDatabase subject, @Nullable ScratchDatabase referenc
     return findings;
   }
 
-  private void check(NestedQueryGenerator.Case generated, List<String> tables, Findings findings)
+  private void check(NestedQueries.Case generated, List<String> tables, Findings findings)
       throws SQLException {
     define(generated.views());
     Query query = generated.query("");
@@ -53,7 +58,7 @@ record RewriteTester(ScratchDatabase subject, @Nullable ScratchDatabase referenc
     if (subject.hasBatches()) {
       findings.compare(Check.BATCHES, script, expected, subject.onBatches(query, ""));
     }
-    if (reference != null) {
+    if (reference != null && generated.hasReference()) {
       Answer answer = answerOf(reference, query, expected);
       if (answer.error() != STORAGE_ENGINE_ERROR) {
         findings.compare(Check.REFERENCE, script, answer, expected);

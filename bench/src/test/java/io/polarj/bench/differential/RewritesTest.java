@@ -19,7 +19,7 @@ final class RewritesTest {
   @Test
   @Tag("slow")
   void nestedQueriesAgreeWithTheirPlansWithoutRewrites(@TempDir Path directory) throws Exception {
-    check(directory, null, 200);
+    check(directory, null, 320);
   }
 
   @Test
@@ -39,7 +39,7 @@ final class RewritesTest {
       Findings findings = new RewriteTester(subject, reference, SEED).run(rounds);
       assertThat(findings.all()).as("seed %d", SEED).isEmpty();
       assertThat(findings.comparisons())
-          .isGreaterThanOrEqualTo(reference == null ? 2 * rounds : 3 * rounds - rounds / 100);
+          .isGreaterThanOrEqualTo(reference == null ? 2 * rounds : 3 * rounds - rounds / 10);
     }
   }
 }

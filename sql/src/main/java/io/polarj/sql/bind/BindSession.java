@@ -41,11 +41,11 @@ final class BindSession {
   final MySqlValidator validator;
   final ReportedTypes reported;
 
+  final MergedColumns mergedColumns = new MergedColumns();
+  final ReusedTables reusedTables = new ReusedTables(mergedColumns);
+
   /** The working tables of the recursive queries that are being bound. */
   final Map<SqlWithItem, RelNode> workingTables = new HashMap<>();
-
-  /** The first binding of each common table expression whose references share their rows. */
-  final Map<SqlWithItem, RelNode> sharedTables = new HashMap<>();
 
   /** The user variables that have been bound as unchanged, in lower case. */
   final Set<String> unchangedVariables = new HashSet<>();

@@ -34,11 +34,17 @@ final class ComparisonBinder {
   }
 
   private final MySqlRexBuilder rex;
+  private final RowScope scope;
   private final ExpressionBinder expressions;
   private final SubQueryBinder subQueries;
 
-  ComparisonBinder(MySqlRexBuilder rex, ExpressionBinder expressions, SubQueryBinder subQueries) {
+  ComparisonBinder(
+      MySqlRexBuilder rex,
+      RowScope scope,
+      ExpressionBinder expressions,
+      SubQueryBinder subQueries) {
     this.rex = rex;
+    this.scope = scope;
     this.expressions = expressions;
     this.subQueries = subQueries;
   }
@@ -69,7 +75,7 @@ final class ComparisonBinder {
   }
 
   RexNode between(SqlCall call) {
-    List<RexNode> operands = expressions.bindAll(call.getOperandList());
+    List<RexNode> operands = merged(expressions.bindAll(call.getOperandList()));
     RexNode value = collatedFirst(operands, "between");
     return rex.truth(
         SqlStdOperatorTable.AND,
@@ -101,7 +107,7 @@ final class ComparisonBinder {
     List<RexNode> operands = new ArrayList<>(expressions.bindAll(list));
     operands.addFirst(value.scalar);
     operands.set(0, collatedFirst(operands, " IN "));
-    return rex.truth(MySqlFunction.IN_LIST, operands);
+    return rex.truth(MySqlFunction.IN_LIST, merged(operands));
   }
 
   private Operand operand(SqlNode node) {
@@ -170,9 +176,28 @@ final class ComparisonBinder {
       // Reports conflicting collations under the name of this operator.
       Derivation.forComparison(types, kind == SqlKind.IS_NOT_DISTINCT_FROM ? "<=>" : kind.sql);
     }
+    List<RexNode> operands = merged(List.of(a, b));
     return kind == SqlKind.IS_NOT_DISTINCT_FROM
-        ? rex.makeCall(
-            MySqlType.truth(false), SqlStdOperatorTable.IS_NOT_DISTINCT_FROM, List.of(a, b))
-        : rex.truth(RelOptUtil.op(kind, SqlStdOperatorTable.EQUALS), a, b);
+        ? rex.makeCall(MySqlType.truth(false), SqlStdOperatorTable.IS_NOT_DISTINCT_FROM, operands)
+        : rex.truth(RelOptUtil.op(kind, SqlStdOperatorTable.EQUALS), operands);
+  }
+
+  /**
+   * The first operand is compared with each other one. They are marked only if that changes a
+   * comparison, because the planner knows less about a marked field. See {@link MergedColumns}.
+   */
+  private List<RexNode> merged(List<RexNode> operands) {
+    List<RexNode> marked = operands.stream().map(scope::asMerged).toList();
+    RexNode first = operands.getFirst();
+    boolean markedFirst = marked.getFirst() != first;
+    for (int i = 1; i < operands.size(); i++) {
+      RexNode other = operands.get(i);
+      if ((markedFirst && !ComparisonType.hasSameRules(first, marked.getFirst(), other))
+          || (marked.get(i) != other
+              && !ComparisonType.hasSameRules(other, marked.get(i), marked.getFirst()))) {
+        return marked;
+      }
+    }
+    return operands;
   }
 }

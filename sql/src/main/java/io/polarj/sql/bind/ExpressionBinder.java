@@ -68,7 +68,7 @@ final class ExpressionBinder {
     this.scope = scope;
     this.hook = hook;
     this.subQueries = new SubQueryBinder(queries, scope, this);
-    this.comparisons = new ComparisonBinder(bind.rex, this, subQueries);
+    this.comparisons = new ComparisonBinder(bind.rex, scope, this, subQueries);
     this.functions = new FunctionBinder(bind, this);
   }
 

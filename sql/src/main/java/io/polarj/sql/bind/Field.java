@@ -30,4 +30,20 @@ record Field(String name, RelDataType type, ResultColumn origin) {
   Field optional() {
     return new Field(name, type, origin.withFlags(origin.flags() & ~ResultColumn.NEVER_NULL));
   }
+
+  /** The same column of a derived table with another alias. */
+  Field in(String alias) {
+    return new Field(
+        name,
+        type,
+        new ResultColumn(
+            origin.schema(),
+            alias,
+            origin.originalTable(),
+            origin.name(),
+            origin.originalName(),
+            origin.type(),
+            origin.reported(),
+            origin.flags()));
+  }
 }

@@ -6,17 +6,15 @@ import io.polarj.sql.bind.rel.JsonTableRel;
 import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.Materialized;
 import io.polarj.sql.bind.rel.RecursiveUnion;
-import io.polarj.sql.bind.rel.SharedRows;
-import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.OrderedRows;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.bind.validate.RecursiveQuery;
+import io.polarj.sql.bind.validate.RepeatedView;
 import io.polarj.sql.bind.validate.ReusedWithItem;
 import io.polarj.sql.bind.validate.TableNames;
 import io.polarj.sql.bind.validate.Updatability;
 import io.polarj.sql.bind.validate.ViewAlias;
-import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.LateralAlias;
 import io.polarj.sql.value.type.MySqlTypes;
@@ -115,24 +113,29 @@ final class FromBinder {
               null));
     }
     SqlWithItem common = bind.validator.commonTable(name);
-    FromResult result = commonTable(common, (SqlCall) item, alias);
-    if (common instanceof ReusedWithItem && Volatility.of(result.rel()) == Volatility.VOLATILE) {
-      // Any reference may be the one that computes the rows, so each keeps the ORDER BY.
-      RelNode rows =
-          new FromBinder(bind, queries, outer, select, true)
-              .commonTable(common, (SqlCall) item, alias)
-              .rel();
-      return new FromResult(
-          new SharedRows(rows, bind.sharedTables.computeIfAbsent(common, _ -> rows)),
-          result.sources());
+    return common instanceof ReusedWithItem reused
+        ? reusedTable(reused, (SqlCall) item, alias)
+        : commonTable(common, (SqlCall) item, alias);
+  }
+
+  private FromResult reusedTable(ReusedWithItem common, SqlCall item, String alias) {
+    FromResult computed = bind.reusedTables.computed(common);
+    if (computed == null) {
+      return bind.reusedTables.commonTable(
+          common,
+          () -> commonTable(common, item, alias),
+          () ->
+              new FromBinder(bind, queries, outer, select, true).commonTable(common, item, alias));
     }
-    if (common instanceof ReusedWithItem
-        && SharedRows.returnsGroups(result.rel())
-        && !StoredCalls.in(result.rel())) {
-      RelNode key = bind.sharedTables.computeIfAbsent(common, _ -> result.rel());
-      return new FromResult(SharedRows.ofGroups(result.rel(), key), result.sources());
-    }
-    return result;
+    return renamed(computed, alias);
+  }
+
+  private FromResult renamed(FromResult computed, String alias) {
+    List<Field> fields =
+        computed.sources().getFirst().fields().stream()
+            .map(field -> (nullExtended ? field.optional() : field).in(alias))
+            .toList();
+    return FromResult.of(computed.rel(), new Source("", alias, 0, fields));
   }
 
   private FromResult commonTable(SqlWithItem common, SqlCall item, String alias) {
@@ -151,15 +154,16 @@ final class FromBinder {
    */
   private FromResult view(SqlCall item, ViewAlias alias) {
     ViewDefinition view = alias.view();
+    FromResult computed = bind.reusedTables.computed(alias.use());
     FromResult derived =
-        derived(
-            item.operand(0),
-            alias.getSimple(),
-            item.getOperandList().subList(2, item.operandCount()));
+        computed != null
+            ? renamed(computed, alias.getSimple())
+            : bind.reusedTables.view(
+                alias,
+                bind.validator.views().references(view),
+                () -> viewRows(item, alias),
+                () -> new FromBinder(bind, queries, outer, select, true).viewRows(item, alias));
     boolean stored = view.algorithm() == ViewDefinition.Algorithm.TEMPTABLE;
-    if (stored) {
-      derived = new FromResult(Materialized.ifItCallsFunctions(derived.rel()), derived.sources());
-    }
     List<Field> fields =
         derived.sources().getFirst().fields().stream()
             .map(field ->
@@ -189,6 +193,20 @@ final class FromBinder {
       }
     }
     return FromResult.of(derived.rel(), new Source(view.schema(), alias.getSimple(), 0, fields));
+  }
+
+  private FromResult viewRows(SqlCall item, ViewAlias alias) {
+    FromResult rows =
+        derived(
+            RepeatedView.original(item.operand(0)),
+            alias.getSimple(),
+            item.getOperandList().subList(2, item.operandCount()));
+    if (alias.view().algorithm() != ViewDefinition.Algorithm.TEMPTABLE) {
+      return rows;
+    }
+    RelNode stored = Materialized.ifItCallsFunctions(rows.rel());
+    bind.mergedColumns.materialized(stored);
+    return new FromResult(stored, rows.sources());
   }
 
   private FromResult filteredTables(SqlSelect view) {
@@ -278,6 +296,9 @@ final class FromBinder {
     if (stored) {
       result = queries.rounded(result);
       result = new QueryResult(Materialized.ifItCallsFunctions(result.rel()), result.fields());
+      bind.mergedColumns.materialized(result.rel());
+    } else {
+      bind.mergedColumns.merged(result.rel());
     }
     List<String> names = TableNames.simple(columns);
     List<Field> fields = new ArrayList<>();

@@ -3,12 +3,16 @@ package io.polarj.sql.bind;
 import io.polarj.sql.bind.validate.ColumnName;
 import io.polarj.sql.bind.validate.OuterExpression;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.convert.OperandForm;
+import io.polarj.sql.expr.function.OperandForms;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCorrelVariable;
+import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -75,7 +79,43 @@ final class RowScope {
     if (source.view() != null) {
       return inside(source.view()).bind(source.view().column(source.ordinal(column.name())));
     }
-    return grouping == null ? bind.rex.makeInputRef(from.rel(), field) : grouping.map(field);
+    if (grouping != null) {
+      return grouping.map(field);
+    }
+    RexNode value = bind.rex.makeInputRef(from.rel(), field);
+    OperandForm form = source.table() == null ? formOf(value) : OperandForm.COLUMN;
+    return form.text() == OperandForm.Text.PLAIN
+        ? value
+        : form.mark(bind.rex, value.getType(), value);
+  }
+
+  /** The operand with the form that it has once views and derived tables are merged. */
+  RexNode asMerged(RexNode operand) {
+    OperandForm.Source source = OperandForms.source(operand, field -> formOf(field).source());
+    return source == OperandForms.source(operand)
+        ? operand
+        : new OperandForm(source, OperandForm.text(operand))
+            .mark(bind.rex, operand.getType(), operand);
+  }
+
+  private OperandForm formOf(RexNode field) {
+    if (field instanceof RexInputRef own) {
+      return formOf(own.getIndex());
+    }
+    RexFieldAccess access = (RexFieldAccess) field;
+    for (RowScope owner = outer; owner != null; owner = owner.outer) {
+      if (access.getReferenceExpr() instanceof RexCorrelVariable row
+          && row.id.equals(owner.correlation)) {
+        return owner.formOf(access.getField().getIndex());
+      }
+    }
+    return OperandForm.COLUMN;
+  }
+
+  private OperandForm formOf(int field) {
+    return from == null || grouping != null
+        ? OperandForm.COLUMN
+        : bind.mergedColumns.of(from.rel(), field);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.polarj.sql.bind.validate.ColumnName;
 import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.OrderedRows;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.convert.OperandForm;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.parse.ast.MySqlOperators;
@@ -244,7 +245,7 @@ final class SelectBinder {
     List<SqlNode> written = select.getGroup() == null ? List.of() : select.getGroup().getList();
     boolean rollup = written.size() == 1 && written.get(0).getKind() == SqlKind.ROLLUP;
     for (SqlNode expression : rollup ? ((SqlCall) written.get(0)).getOperandList() : written) {
-      RexNode group = binder.bind(expression);
+      RexNode group = OperandForm.unmarked(binder.bind(expression));
       if (rollup || seen.add(group)) {
         groups.add(group);
       }

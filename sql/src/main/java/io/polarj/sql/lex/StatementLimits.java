@@ -31,6 +31,12 @@ public final class StatementLimits {
   /** SELECTs and set operations, after common table expressions are expanded. */
   public static final int MAX_QUERY_BLOCKS = 50_000;
 
+  /**
+   * Repeated expansions of views and common table expressions within one of them. One with more is
+   * computed once for all its references. MySQL does not merge more tables into a query either.
+   */
+  public static final int MAX_COPIES = 61;
+
   /** Characters of a numeric literal. Parsing takes quadratic time in this length. */
   public static final int MAX_NUMBER_LENGTH = 10_000;
 

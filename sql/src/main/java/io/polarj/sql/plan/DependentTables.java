@@ -6,7 +6,6 @@ import io.polarj.sql.bind.rel.JsonTableRel;
 import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.Materialized;
 import io.polarj.sql.bind.rel.RecursiveUnion;
-import io.polarj.sql.bind.rel.SharedRows;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.operator.PlanNode;
@@ -98,17 +97,6 @@ final class DependentTables {
     return unordered(
         new JsonTableNode(document.node(), type(table.getInput(), 0), table.definition()),
         document.cost(),
-        request);
-  }
-
-  /** Rows that depend on an outer query cannot be kept for the whole statement. */
-  Planned shared(SharedRows rows, Request request) {
-    Planned input = allFields(rows.getInput());
-    return unordered(
-        References.freeVariables(rows).isEmpty()
-            ? new SharedRowsNode(input.node(), planner.context().slotOf(rows.key()))
-            : input.node(),
-        input.cost(),
         request);
   }
 

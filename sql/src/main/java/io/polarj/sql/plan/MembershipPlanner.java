@@ -49,6 +49,9 @@ final class MembershipPlanner {
     }
   }
 
+  /** The expression, and the plans that it can run. One of them may be null. */
+  record Choice(Expr expr, Planned perRow, Planned once) {}
+
   private final PlanContext context;
   private final SubQueries subQueries;
   private final RexSubQuery subQuery;
@@ -78,7 +81,7 @@ final class MembershipPlanner {
     this.nullAware = nullAware;
   }
 
-  Expr compile() {
+  Choice plan() {
     boolean exists = subQuery.getKind() == SqlKind.EXISTS;
     Option whole = exists ? exists(subQuery.rel) : allValues();
     boolean once = References.freeVariables(subQuery.rel).isEmpty();
@@ -103,18 +106,18 @@ final class MembershipPlanner {
   }
 
   /** One of the options may be null. */
-  private Expr choose(Option perRow, Option once) {
+  private Choice choose(Option perRow, Option once) {
     if (once == null || (perRow != null && mustProbe())) {
-      context.explain(subQuery, perRow.planned, null);
-      return perRow.expr;
+      return new Choice(perRow.expr, perRow.planned, null);
     }
     if (perRow == null || !mayProbe() || !perRow.narrowerThan(once)) {
-      context.explain(subQuery, null, once.planned);
-      return once.expr;
+      return new Choice(once.expr, null, once.planned);
     }
-    context.explain(subQuery, perRow.planned, once.planned);
-    return new AdaptiveSubQuery(
-        perRow.expr, once.expr, context.newSlot(), once.planned.cost() * PROBE_BUDGET);
+    return new Choice(
+        new AdaptiveSubQuery(
+            perRow.expr, once.expr, context.newSlot(), once.planned.cost() * PROBE_BUDGET),
+        perRow.planned,
+        once.planned);
   }
 
   private Option exists(RelNode rel) {

@@ -2,6 +2,7 @@ package io.polarj.sql.plan;
 
 import com.google.common.base.Suppliers;
 import io.polarj.sql.batch.BatchNode;
+import io.polarj.sql.bind.rel.ComputedTable;
 import io.polarj.sql.bind.rel.JsonTableRel;
 import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.Materialized;
@@ -23,6 +24,7 @@ import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.analysis.TreeKey;
 import io.polarj.sql.plan.batch.BatchChoice;
 import io.polarj.sql.plan.batch.FloatingSums;
 import io.polarj.sql.plan.estimate.Compilation;
@@ -58,6 +60,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans one query level. Single-use. */
 public final class QueryPlanner extends LevelPlanner {
+  private record SubQueryKey(TreeKey rel, Request request) {}
+
   private final BatchChoice batches = new BatchChoice(this, this::byRows);
 
   private QueryPlanner(PlanContext context, Set<Integer> outer, boolean handle) {
@@ -107,6 +111,15 @@ public final class QueryPlanner extends LevelPlanner {
     return subQuery(context, rel, outer, ImmutableBitSet.range(width(rel)), rowsRead);
   }
 
+  /** Plans a part of a query by itself, with all its fields and in no requested order. */
+  static Planned part(PlanContext context, RelNode rel, Set<Integer> outer) {
+    RequiredFields all = RequiredFields.evaluated(ImmutableBitSet.range(width(rel)));
+    Planned planned =
+        new QueryPlanner(context, outer, false)
+            .plan(LogicalRewrites.rewrite(rel, context), Request.of(all));
+    return new Planned(planned.node(), planned.rows(), planned.cost(), false);
+  }
+
   /** The subquery of EXISTS, whose select list is not needed. */
   static Planned existence(PlanContext context, RelNode rel, Set<Integer> outer) {
     return subQuery(context, rel, outer, ImmutableBitSet.of(), 1);
@@ -118,10 +131,18 @@ public final class QueryPlanner extends LevelPlanner {
       Set<Integer> outer,
       ImmutableBitSet needed,
       double rowsRead) {
-    return new QueryPlanner(context, outer, false)
-        .plan(
-            LogicalRewrites.rewrite(rel, context),
-            new Request(RequiredFields.evaluated(needed), List.of(), List.of(), rowsRead));
+    Request request = new Request(RequiredFields.evaluated(needed), List.of(), List.of(), rowsRead);
+    return context
+        .memo()
+        .get(
+            new SubQueryKey(TreeKey.of(rel), request),
+            Planned.class,
+            () ->
+                new QueryPlanner(context, outer, false)
+                    .plan(
+                        LogicalRewrites.rewrite(
+                            SharedTables.inSubQuery(rel, outer, context), context),
+                        request));
   }
 
   @Override
@@ -147,7 +168,8 @@ public final class QueryPlanner extends LevelPlanner {
       case Sort sort -> new SortPlanner(this).plan(sort, request);
       case WindowRel window -> WindowPlanner.plan(this, window, request);
       case LateralJoin join -> new DependentTables(this).lateral(join, request);
-      case SharedRows rows -> new DependentTables(this).shared(rows, request);
+      case SharedRows rows -> new SharedTables(this).plan(rows, request);
+      case ComputedTable table -> new SharedTables(this).plan(table, request);
       case Materialized rows -> new DependentTables(this).materialized(rows, request);
       case JsonTableRel table -> new DependentTables(this).jsonTable(table, request);
       case RecursiveUnion union -> new DependentTables(this).recursion(union, request);

@@ -17,6 +17,8 @@ import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import io.polarj.sql.plan.rewrite.SubQueryBody;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -61,11 +63,31 @@ final class SemiJoins {
   /** Plans the input with the request's conditions. */
   Planned plan() {
     Planned filtered = planner.plan(input, request);
-    for (RexSubQuery subQuery : Subtree.subQueriesWithChoice(request.conditions())) {
-      Candidate candidate = candidate(subQuery, filtered);
-      Planned driven = candidate == null ? null : driven(candidate, filtered);
-      if (driven != null) {
-        return driven;
+    List<Candidate> candidates = new ArrayList<>();
+    for (RexNode condition : request.conditions()) {
+      Candidate candidate =
+          condition instanceof RexSubQuery subQuery ? candidate(subQuery, filtered) : null;
+      if (candidate != null) {
+        candidates.add(candidate);
+      }
+    }
+    if (candidates.isEmpty()
+        || !Subtree.allowsChoice(input)
+        || !request.conditions().stream().allMatch(Subtree::allowsChoice)) {
+      return filtered;
+    }
+    // Each attempt plans all conditions again, so the same outer columns get only one.
+    Set<ImmutableBitSet> tried = new HashSet<>();
+    candidates.sort(
+        Comparator.comparing((Candidate each) -> !each.forced())
+            .thenComparingDouble(each -> keys(each).rows()));
+    for (Candidate candidate : candidates) {
+      List<RexNode> outerSides = candidate.keys().keys().stream().map(EqualityKey::left).toList();
+      if (isCheap(candidate, filtered) && tried.add(planner.fields(outerSides))) {
+        Planned driven = driven(candidate, filtered);
+        if (driven != null) {
+          return driven;
+        }
       }
     }
     return filtered;
@@ -79,9 +101,7 @@ final class SemiJoins {
     boolean forced = allowed.equals(Set.of(TableHints.Strategy.DRIVE));
     if (!allowed.contains(TableHints.Strategy.DRIVE)
         || (filtered.cost() < MIN_OUTER_COST && !forced)
-        || !subQuery.getOperands().stream().allMatch(LogicalRewrites::plain)
-        || !Subtree.allowsChoice(input)
-        || !request.conditions().stream().allMatch(Subtree::allowsChoice)) {
+        || !subQuery.getOperands().stream().allMatch(LogicalRewrites::plain)) {
       return null;
     }
     Decorrelated correlation =
@@ -103,14 +123,18 @@ final class SemiJoins {
         : null;
   }
 
+  private Planned keys(Candidate candidate) {
+    return new SubQueries(planner.context(), planner.compilation().outer())
+        .plan(candidate.keys().rel(), Double.POSITIVE_INFINITY);
+  }
+
+  private boolean isCheap(Candidate candidate, Planned filtered) {
+    Planned keys = keys(candidate);
+    return candidate.forced() || keys.cost() + keys.rows() * KEY_COST < filtered.cost();
+  }
+
   /** Returns null if filtering the outer rows is cheaper. */
   private Planned driven(Candidate candidate, Planned filtered) {
-    Planned keys =
-        new SubQueries(planner.context(), planner.compilation().outer())
-            .plan(candidate.keys().rel(), Double.POSITIVE_INFINITY);
-    if (!candidate.forced() && keys.cost() + keys.rows() * KEY_COST >= filtered.cost()) {
-      return null;
-    }
     if (planner.returnsStoredRows()) {
       return narrowed(candidate.keys());
     }
@@ -125,9 +149,11 @@ final class SemiJoins {
   }
 
   private Planned joined(Candidate candidate) {
-    RelNode rows = LogicalRewrites.rewrite(candidate.keys().rel(), planner.context());
+    RelNode rows = candidate.keys().rel();
     ImmutableBitSet all = ImmutableBitSet.range(rows.getRowType().getFieldCount());
-    RelNode distinct = LogicalAggregate.create(rows, List.of(), all, null, List.of());
+    RelNode distinct =
+        LogicalRewrites.rewrite(
+            LogicalAggregate.create(rows, List.of(), all, null, List.of()), planner.context());
     int width = input.getRowType().getFieldCount();
     List<RexNode> conditions = new ArrayList<>(request.conditions());
     conditions.remove(candidate.condition());

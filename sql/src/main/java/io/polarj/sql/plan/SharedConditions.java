@@ -37,17 +37,18 @@ final class SharedConditions {
   /** Returns conjuncts that select the same rows. */
   static List<RexNode> of(List<RexNode> conditions, PlanContext context) {
     List<RexNode> shared = new ArrayList<>(conditions);
-    int tried = 0;
+    if (conditions.stream().noneMatch(RexSubQuery.class::isInstance)
+        || !conditions.stream().allMatch(Subtree::allowsChoice)) {
+      return shared;
+    }
+    List<RexNode> others = conditions.stream().filter(c -> !(c instanceof RexSubQuery)).toList();
     for (int i = 0; i < conditions.size(); i++) {
-      if (conditions.get(i) instanceof RexSubQuery in
-          && tried++ < Subtree.MAX_SIBLINGS_WITH_CHOICE
-          && equatesIntegerColumns(in)
-          && conditions.stream().allMatch(Subtree::allowsChoice)) {
+      if (conditions.get(i) instanceof RexSubQuery in && equatesIntegerColumns(in)) {
         SubQueryBody body = SubQueryBody.of(in);
         RexInputRef outer = (RexInputRef) in.getOperands().getFirst();
         RexInputRef inner = (RexInputRef) body.values().getFirst();
         shared.addAll(copies(conditionsOf(body.rows()), inner, outer));
-        List<RexNode> inward = copies(conditions, outer, inner);
+        List<RexNode> inward = copies(others, outer, inner);
         if (!inward.isEmpty()) {
           shared.set(i, in.clone(context.narrowed(in.rel, inward, () -> narrowed(body, inward))));
         }

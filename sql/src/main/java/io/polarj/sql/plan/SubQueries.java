@@ -12,6 +12,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.subquery.SubQueryRows;
 import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.TreeKey;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.estimate.SubQueryPlanner;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexInputRef;
@@ -33,6 +35,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans the subqueries in the expressions of one query level. */
 public final class SubQueries implements SubQueryPlanner {
+  private record Membership(TreeKey subQuery, Set<Integer> outer, boolean nullAware) {}
+
   private final PlanContext context;
   private final Set<Integer> outer;
 
@@ -54,7 +58,7 @@ public final class SubQueries implements SubQueryPlanner {
       case SCALAR_QUERY ->
           scalars.computeIfAbsent(
               subQuery, _ -> new ScalarPlanner(context, this, subQuery).compile());
-      case EXISTS -> new MembershipPlanner(context, this, subQuery, List.of(), false).compile();
+      case EXISTS -> membership(subQuery, List.of(), false);
       case IN -> in(subQuery, values, true);
       case SOME, ALL ->
           compared(subQuery, values, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
@@ -65,9 +69,27 @@ public final class SubQueries implements SubQueryPlanner {
   @Override
   public Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
     return comparisons(subQuery).stream().allMatch(ComparisonType::hashable)
-        ? new MembershipPlanner(context, this, subQuery, operands(subQuery, values), nullAware)
-            .compile()
+        ? membership(subQuery, operands(subQuery, values), nullAware)
         : compared(subQuery, values, SqlKind.EQUALS);
+  }
+
+  /** Each plan of the enclosing query would otherwise derive and plan new probes. */
+  private Expr membership(RexSubQuery subQuery, List<Expr> operands, boolean nullAware) {
+    Supplier<MembershipPlanner.Choice> plan =
+        () -> new MembershipPlanner(context, this, subQuery, operands, nullAware).plan();
+    Set<Integer> read = new TreeSet<>(References.freeVariables(subQuery.rel).keySet());
+    read.retainAll(outer);
+    MembershipPlanner.Choice choice =
+        StoredCalls.in(subQuery)
+            ? plan.get()
+            : context
+                .memo()
+                .get(
+                    new Membership(TreeKey.of(subQuery), read, nullAware),
+                    MembershipPlanner.Choice.class,
+                    plan);
+    context.explain(subQuery, choice.perRow(), choice.once());
+    return choice.expr();
   }
 
   private static List<Expr> operands(RexSubQuery subQuery, List<Expr> values) {

@@ -14,7 +14,6 @@ import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.estimate.Planned;
-import io.polarj.sql.plan.rewrite.KeyConditions;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,14 +31,7 @@ final class WindowPlanner {
     List<Request.FieldOrder> partition = order(window.partition());
     List<Request.FieldOrder> order = order(window.order());
     List<Request.FieldOrder> sort = Stream.concat(partition.stream(), order.stream()).toList();
-    KeyConditions conditions =
-        KeyConditions.of(
-            request.conditions(),
-            each ->
-                planner.context().rewrites() && planner.compilation().references(each).movable(),
-            window.getInput(),
-            ImmutableBitSet.of(partition.stream().map(Request.FieldOrder::field).toList()));
-    List<RexNode> above = conditions.above();
+    List<RexNode> above = request.conditions();
     RequiredFields needs =
         request
             .needs()
@@ -52,8 +44,7 @@ final class WindowPlanner {
             || window.calls().stream().noneMatch(call -> readsWholePartition(call, window));
     double rowsRead =
         ordered && streams && above.isEmpty() ? request.rowsRead() : Double.POSITIVE_INFINITY;
-    Planned input =
-        planner.plan(window.getInput(), new Request(needs, conditions.below(), sort, rowsRead));
+    Planned input = planner.plan(window.getInput(), new Request(needs, List.of(), sort, rowsRead));
     PlanNode sorted =
         sort.isEmpty() || input.ordered()
             ? input.node()

@@ -64,6 +64,9 @@ final class GreedyOperatorsTest implements CountingJvm.Scenario {
       SELECT STD(k) OVER (ORDER BY id ROWS BETWEEN 1 FOLLOWING AND UNBOUNDED FOLLOWING) FROM #
       SELECT COUNT(*) FROM (WITH c AS (SELECT s, RAND() FROM #) SELECT 1 FROM c a, c b WHERE a.s < b.s) x
       SELECT COUNT(*) FROM (WITH RECURSIVE r (s) AS (SELECT s FROM # UNION ALL SELECT s FROM r) SELECT s FROM r) x
+      SELECT (SELECT n FROM (SELECT g, s, COUNT(*) n FROM # GROUP BY g, s) d WHERE d.g = a.g AND d.s = a.s) FROM # a
+      SELECT (SELECT n FROM (SELECT id, MAX(s) n FROM # GROUP BY id) d WHERE d.id = a.k) FROM # a
+      WITH a AS (SELECT g FROM #), b AS (TABLE a UNION TABLE a UNION TABLE a UNION TABLE a), c AS (TABLE b UNION TABLE b UNION TABLE b UNION TABLE b), d AS (TABLE c UNION TABLE c UNION TABLE c) TABLE d UNION TABLE d
       SELECT COUNT(*) FROM # a, JSON_TABLE(JSON_ARRAY(a.s, a.s), '$[*]' COLUMNS (v TEXT PATH '$')) j
       SELECT COUNT(*) FROM # a STRAIGHT_JOIN information_schema.COLUMNS c ON c.TABLE_NAME = CONCAT('many', LEFT(a.s, 0))
       SELECT COUNT(*) FROM information_schema.COLUMNS c STRAIGHT_JOIN # a

@@ -42,6 +42,7 @@ public final class UnroundedValues {
     return switch (rel) {
       case TableScan _, SetOp _ -> _ -> false;
       case Filter _, Sort _, SharedRows _, Materialized _ -> fields(rel.getInput(0))::get;
+      case ComputedTable table -> table.unrounded()::get;
       case Join _, LateralJoin _ -> {
         int width = rel.getInput(0).getRowType().getFieldCount();
         yield fields(rel.getInput(0)).union(fields(rel.getInput(1)).shift(width))::get;

@@ -73,8 +73,9 @@ final class CommonTables {
     }
     SqlNode body = Rewriter.requireQuery(with.body.accept(rewriter));
     for (int i = items.size() - 1; i >= 0; i--) {
-      if (pop().references > 1) {
-        items.set(i, new ReusedWithItem((SqlWithItem) items.get(i)));
+      int references = pop().references;
+      if (references > 1) {
+        items.set(i, new ReusedWithItem((SqlWithItem) items.get(i), references));
       }
     }
     return new SqlWith(with.getParserPosition(), items, body);

@@ -12,6 +12,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * The columns of FROM that are functionally dependent on some known expressions. Dependencies come
@@ -111,7 +112,9 @@ final class Dependencies {
               .filter(column -> column.item().equals(item))
               .map(Column::ordinal)
               .toList();
-      item.query().determinedColumns(given).forEach(i -> determined.add(new Column(item, i)));
+      item.query()
+          .determinedColumns(ImmutableBitSet.of(given))
+          .forEach(i -> determined.add(new Column(item, i)));
     } else if (item.table() != null
         && item.table().def().indexes().stream().anyMatch(index -> identifiesRow(item, index))) {
       determined.addAll(FromColumns.of(item).star());

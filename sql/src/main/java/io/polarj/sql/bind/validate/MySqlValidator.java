@@ -444,7 +444,11 @@ public final class MySqlValidator extends SqlValidatorImpl {
     current = new SelectValidation(this, select, enclosing);
     selects.put(select, current);
     try {
-      getNamespace(select).unwrap(SelectNamespace.class).setType(current.run());
+      RelDataType type = current.run();
+      current = enclosing;
+      getNamespace(select)
+          .unwrap(SelectNamespace.class)
+          .setType(select instanceof RepeatedView ? rowType(RepeatedView.original(select)) : type);
     } finally {
       current = enclosing;
     }
@@ -589,6 +593,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
     return switch (source) {
       case SqlIdentifier name -> definition(commonTable(name).query);
       case SqlWith with -> definition(with.body);
+      case RepeatedView view -> definition(RepeatedView.original(view));
       default -> selects.get(source);
     };
   }

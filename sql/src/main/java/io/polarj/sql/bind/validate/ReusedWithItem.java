@@ -5,7 +5,14 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** A common table expression that the statement refers to more than once. */
 public final class ReusedWithItem extends SqlWithItem {
-  ReusedWithItem(SqlWithItem item) {
+  private final int references;
+
+  ReusedWithItem(SqlWithItem item, int references) {
     super(SqlParserPos.ZERO, item.name, item.columnList, item.query, item.recursive);
+    this.references = references;
+  }
+
+  public int references() {
+    return references;
   }
 }

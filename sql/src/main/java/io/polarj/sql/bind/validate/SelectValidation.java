@@ -3,7 +3,9 @@ package io.polarj.sql.bind.validate;
 import io.polarj.sql.bind.validate.FromColumns.Column;
 import io.polarj.sql.error.SqlError;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
@@ -18,6 +20,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Validates the clauses of one SELECT in place. Afterwards every select item has a name, every
@@ -30,6 +33,9 @@ final class SelectValidation {
   private final QueryScope scope;
   private final SelectList items;
   private final NameExpander expander;
+
+  /** Each enclosing level asks several times, which would multiply from level to level. */
+  private final Map<ImmutableBitSet, List<Integer>> determinedColumns = new HashMap<>(0);
 
   /** The tables to the left of the item of FROM that is being validated. */
   private FromColumns preceding = FromColumns.NONE;
@@ -263,8 +269,13 @@ final class SelectValidation {
   }
 
   /** For a derived table: the result columns that are functionally dependent on the given ones. */
-  List<Integer> determinedColumns(List<Integer> known) {
-    Dependencies dependencies = dependencies(known.stream().map(items::expression).toList());
+  List<Integer> determinedColumns(ImmutableBitSet known) {
+    return determinedColumns.computeIfAbsent(known, this::findDeterminedColumns);
+  }
+
+  private List<Integer> findDeterminedColumns(ImmutableBitSet known) {
+    Dependencies dependencies =
+        dependencies(known.asList().stream().map(items::expression).toList());
     boolean singleGroup = grouped() && scope.groups.stream().allMatch(dependencies::determined);
     return IntStream.range(0, items.items().size())
         .filter(i ->

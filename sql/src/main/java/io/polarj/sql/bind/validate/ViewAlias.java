@@ -1,7 +1,10 @@
 package io.polarj.sql.bind.validate;
 
+import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.ReadMode;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.view.ViewDefinition;
+import io.polarj.sql.parse.ast.TableHints;
 import io.polarj.sql.parse.ast.TableModifiers;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -57,5 +60,18 @@ public final class ViewAlias extends SqlIdentifier {
 
   ViewAlias renamed(String alias) {
     return new ViewAlias(alias, view, caller, owner, modifiers);
+  }
+
+  /** References with equal uses have the same rows, unless the view runs as its invoker. */
+  public record Use(
+      ViewDefinition view, SqlNode asOf, ReadMode lock, LockMode programLock, TableHints hints) {}
+
+  public Use use() {
+    return new Use(
+        view(),
+        modifiers().asOf(),
+        modifiers().lock(),
+        modifiers().programLock(),
+        modifiers().hints());
   }
 }

@@ -23,8 +23,10 @@ import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.parse.ast.TableReference;
 import io.polarj.sql.parse.ast.Trees;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,6 +66,12 @@ public final class ViewExpansion {
   private long expandedBytes;
   private final List<ViewAlias> open = new ArrayList<>(0);
   private final List<ViewDefinition> used = new ArrayList<>(0);
+  private final Map<ViewDefinition, Integer> references = new HashMap<>(0);
+
+  /** The queries of the views that contain too many {@link #copies} to be expanded again. */
+  private final Map<ViewAlias.Use, SqlNode> large = new HashMap<>(0);
+
+  private int copies;
   private final IdentityHashMap<TableReference, List<Privilege>> changed = new IdentityHashMap<>(2);
 
   ViewExpansion(TableLookup lookup, BindInputs session) {
@@ -91,6 +99,11 @@ public final class ViewExpansion {
   /** The views that the statement uses, directly or through other views. */
   public List<ViewDefinition> used() {
     return used;
+  }
+
+  /** How often the statement uses the view. */
+  public int references(ViewDefinition view) {
+    return references.getOrDefault(view, 0);
   }
 
   /** The innermost open view, or null. */
@@ -177,6 +190,7 @@ public final class ViewExpansion {
           throw SqlError.KEY_DOES_NOT_EXIST.with(index, view.name());
         });
     used.add(view);
+    references.merge(view, 1, Integer::sum);
     expandedBytes += StatementSize.of(view.query(), LexerOptions.DEFAULT).planningBytes();
     session.plansWith(expandedBytes);
     if (used.size() > StatementLimits.MAX_QUERY_BLOCKS) {
@@ -191,6 +205,34 @@ public final class ViewExpansion {
                 ? privileges()
                 : definerPrivileges(view),
             modifiers);
+    List<SqlNode> operands = new ArrayList<>(List.of(query(name, alias, needed, rewriter), alias));
+    view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
+    return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
+  }
+
+  private SqlNode query(
+      TableReference name, ViewAlias alias, List<Privilege> needed, SqlShuttle rewriter) {
+    ViewDefinition view = alias.view();
+    boolean repeatable =
+        view.security() == ViewDefinition.Security.DEFINER && !changed.containsKey(name);
+    int before = copies;
+    copies += references(view) > 1 ? 1 : 0;
+    SqlNode earlier = repeatable && !large.isEmpty() ? large.get(alias.use()) : null;
+    if (earlier != null) {
+      return new RepeatedView(earlier, view.columns().size());
+    }
+    SqlNode query = newQuery(name, alias, needed, rewriter);
+    if (repeatable && copies - before > StatementLimits.MAX_COPIES) {
+      large.put(alias.use(), query);
+      copies = before;
+    }
+    return query;
+  }
+
+  private SqlNode newQuery(
+      TableReference name, ViewAlias alias, List<Privilege> needed, SqlShuttle rewriter) {
+    ViewDefinition view = alias.view();
+    TableModifiers modifiers = alias.modifiers();
     SqlNode query = parse(view);
     ProgramTables.inherit(modifiers, query);
     if (modifiers.hinted()) {
@@ -200,7 +242,6 @@ public final class ViewExpansion {
     if (modifiers.lock() != null) {
       new LockClause(modifiers.lock(), List.of()).applyTo(query);
     }
-    List<SqlNode> operands = new ArrayList<>();
     SqlNode body =
         query instanceof SqlOrderBy ordered && ordered.fetch == null ? ordered.query : query;
     if (changed.containsKey(name) && returnsRowsOfOneTable(view, body)) {
@@ -211,10 +252,9 @@ public final class ViewExpansion {
               ? List.of(Privilege.SELECT, Privilege.DELETE)
               : needed);
     }
-    inside(alias, () -> operands.add(query.accept(rewriter)));
-    operands.add(alias);
-    view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
-    return SqlStdOperatorTable.AS.createCall(SqlParserPos.ZERO, operands);
+    SqlNode[] rewritten = new SqlNode[1];
+    inside(alias, () -> rewritten[0] = query.accept(rewriter));
+    return rewritten[0];
   }
 
   /** Checks the accounts that chose the time at which a table is read. {@code time} may be null. */

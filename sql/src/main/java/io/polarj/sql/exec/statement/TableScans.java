@@ -1,8 +1,11 @@
 package io.polarj.sql.exec.statement;
 
+import io.polarj.sql.bind.rel.ComputedTable;
 import io.polarj.sql.bind.validate.PolarTable;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -12,6 +15,7 @@ import org.apache.calcite.rex.RexSubQuery;
 /** Counts the scans of one table in a statement, including its subqueries. Single-use. */
 final class TableScans extends RexShuttle {
   private final PolarTable table;
+  private final Set<RelNode> visited = new HashSet<>(0);
   private int found;
 
   private TableScans(PolarTable table) {
@@ -31,6 +35,9 @@ final class TableScans extends RexShuttle {
   private void count(RelNode rel) {
     if (rel instanceof TableScan scan && table.equals(scan.getTable().unwrap(PolarTable.class))) {
       found++;
+    }
+    if (rel instanceof ComputedTable computed && visited.add(computed.query())) {
+      count(computed.query());
     }
     rel.accept(this);
     rel.getInputs().forEach(this::count);

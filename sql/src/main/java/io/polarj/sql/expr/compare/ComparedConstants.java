@@ -9,15 +9,14 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
+import io.polarj.sql.expr.convert.OperandForm;
 import io.polarj.sql.expr.convert.TemporalConversion;
-import io.polarj.sql.expr.function.Volatility;
+import io.polarj.sql.expr.function.OperandForms;
 import io.polarj.sql.value.temporal.DateFields;
 import io.polarj.sql.value.temporal.TemporalParser;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
 import java.math.BigDecimal;
-import org.apache.calcite.rex.RexFieldAccess;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 
 /**
@@ -31,15 +30,15 @@ final class ComparedConstants {
   static Converter toColumn(RexNode column, RexNode constant) {
     ColumnType target = MySqlTypes.columnType(column.getType());
     ColumnType source = MySqlTypes.columnType(constant.getType());
-    if (source.kind() == TypeKind.JSON || !Volatility.isConstant(constant)) {
+    if (source.kind() == TypeKind.JSON || !OperandForms.source(constant).isConstant()) {
       return null;
     }
     boolean string = MySqlTypes.isString(source) && !Coercion.isHexLiteral(constant);
     Converter decimal = Coercion.DECIMAL.from(constant);
-    if (target.kind() == TypeKind.DECIMAL && string && !Volatility.isConstant(column)) {
+    if (target.kind() == TypeKind.DECIMAL && string && !OperandForms.source(column).isConstant()) {
       return decimal;
     }
-    if (!(column instanceof RexInputRef || column instanceof RexFieldAccess)) {
+    if (OperandForms.source(column) != OperandForm.Source.COLUMN) {
       return null;
     }
     return switch (target.kind()) {

@@ -9,16 +9,16 @@ import io.polarj.sql.expr.Converter;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.Coercion;
+import io.polarj.sql.expr.convert.OperandForm;
 import io.polarj.sql.expr.convert.StringConversion;
 import io.polarj.sql.expr.convert.TemporalConversion;
-import io.polarj.sql.expr.function.Volatility;
+import io.polarj.sql.expr.function.OperandForms;
 import io.polarj.sql.value.temporal.DateFields;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -83,8 +83,19 @@ public record ComparisonType(
         converter(b, domain, collation, listItem));
   }
 
-  /** Whether {@code other} is a constant that takes the type of {@code operand}. */
-  public static boolean convertsConstant(RexNode operand, RexNode other) {
+  /**
+   * Whether an operand of the same type but another {@link OperandForm.Source} is compared with
+   * {@code other} by the same rules.
+   */
+  public static boolean hasSameRules(RexNode operand, RexNode replacement, RexNode other) {
+    return convertsConstant(operand, other) == convertsConstant(replacement, other)
+        && convertsConstant(other, operand) == convertsConstant(other, replacement)
+        && (!MySqlTypes.hasDate(type(other))
+            || MySqlTypes.hasDate(type(operand))
+            || requiresValidDate(operand) == requiresValidDate(replacement));
+  }
+
+  private static boolean convertsConstant(RexNode operand, RexNode other) {
     return ComparedConstants.toColumn(operand, other) != null;
   }
 
@@ -121,14 +132,14 @@ public record ComparisonType(
           case EXACT -> Coercion.NUMBER.from(node);
           case DOUBLE -> Coercion.DOUBLE.from(node);
           case STRING -> StringConversion.implicit(type(node), collation, "=");
-          case DATETIME ->
-              dateTime(
-                  !lenient
-                      && Volatility.isConstant(node)
-                      && !(node instanceof RexCall call && call.getOperator().isDynamicFunction()));
+          case DATETIME -> dateTime(!lenient && requiresValidDate(node));
           case TIME -> Converter.IDENTITY;
           case JSON -> Coercion.JSON.from(node);
         });
+  }
+
+  private static boolean requiresValidDate(RexNode node) {
+    return OperandForms.source(node) == OperandForm.Source.CONSTANT;
   }
 
   /** An invalid date is error 1525 if {@code required}, and otherwise counts as the zero date. */

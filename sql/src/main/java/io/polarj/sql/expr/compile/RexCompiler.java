@@ -18,6 +18,7 @@ import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.compare.Comparisons;
 import io.polarj.sql.expr.convert.Casts;
 import io.polarj.sql.expr.convert.Coercion;
+import io.polarj.sql.expr.convert.OperandForm;
 import io.polarj.sql.expr.convert.StringConversion;
 import io.polarj.sql.expr.convert.TypedValue;
 import io.polarj.sql.expr.function.CallCompiler;
@@ -152,6 +153,8 @@ public final class RexCompiler {
           input(programCall(call, operator), call.getType());
       case RexCall call when call.getOperator() instanceof SharedOperand ->
           SharedOperand.compile(call, this::value);
+      case RexCall call when OperandForm.isMarked(call) ->
+          input(compile(call.getOperands().getFirst()), call.getType());
       case RexCall call -> call(call);
       default -> throw SqlError.INTERNAL.with("cannot compile " + node);
     };

@@ -16,16 +16,11 @@ import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import org.apache.calcite.avatica.util.ByteString;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 
 /**
  * The implicit conversions of an operand to the form that an operator or function needs. They
@@ -67,11 +62,12 @@ public enum Coercion {
   }
 
   public Converter from(RexNode node) {
-    if (isNumeric() && yieldsHexLiteral(node)) {
+    OperandForm.Text text = isNumeric() ? OperandForm.text(node) : OperandForm.Text.PLAIN;
+    if (text.isHex()) {
       Converter number = (value, context) -> Values.unsigned(Values.bigEndian((byte[]) value));
       return number.andThen(from(MySqlTypes.UNSIGNED_BIGINT));
     }
-    if (isNumeric() && isDateString(node)) {
+    if (text == OperandForm.Text.DATE) {
       Converter number = Coercion::dateNumber;
       return number.andThen((this == NUMBER ? DOUBLE : this).from(MySqlTypes.decimal(20, 6)));
     }
@@ -112,16 +108,6 @@ public enum Coercion {
     };
   }
 
-  /**
-   * Whether the node computes a date but has a string type, as '2024-01-31' + INTERVAL 1 DAY does.
-   */
-  private static boolean isDateString(RexNode node) {
-    return node instanceof RexCall call
-        && MySqlTypes.isString(MySqlTypes.columnType(call.getType()))
-        && (Set.of("DATE_ADD", "DATE_SUB").contains(call.getOperator().getName())
-            || dateInString(call) != null);
-  }
-
   private static Object dateNumber(Object value, EvalContext context) {
     TemporalParser.ParsedDate date = TemporalConversion.parseDate(value, context.settings());
     if (date == null) {
@@ -138,19 +124,7 @@ public enum Coercion {
 
   /** Whether the node is a hexadecimal or bit literal, which is a number in numeric context. */
   public static boolean isHexLiteral(RexNode node) {
-    return node instanceof RexLiteral literal && literal.getValue() instanceof ByteString;
-  }
-
-  /** IF, NULLIF and CASE pass a numeric context on to their results. COALESCE does not. */
-  private static boolean yieldsHexLiteral(RexNode node) {
-    if (!node.isA(SqlKind.CASE) || !MySqlTypes.isString(MySqlTypes.columnType(node.getType()))) {
-      return isHexLiteral(node);
-    }
-    List<RexNode> operands = ((RexCall) node).getOperands();
-    return IntStream.range(0, operands.size())
-        .filter(i -> i % 2 == 1 || i == operands.size() - 1)
-        .mapToObj(operands::get)
-        .allMatch(result -> RexLiteral.isNullLiteral(result) || yieldsHexLiteral(result));
+    return OperandForm.text(node) == OperandForm.Text.HEX_LITERAL;
   }
 
   /** Unwraps a JSON scalar. */

@@ -15,7 +15,6 @@ import io.polarj.sql.operator.RowReader;
 import io.polarj.sql.operator.TableAccess;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
-import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.RangeSize;
@@ -24,15 +23,19 @@ import io.polarj.sql.plan.estimate.TableEstimates;
 import io.polarj.sql.plan.range.KeyLayout;
 import io.polarj.sql.plan.range.UnlessImpossible;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
@@ -251,17 +254,30 @@ public final class AccessPaths {
     return canBeKeyed || (path.ordered() && !goal.order().isEmpty());
   }
 
-  /** The plain ranges of an index, and those with lookups for a subquery or with skipping. */
-  List<AccessPath> pathsOf(IndexRanges ranges, Goal goal) {
-    AccessPath plain = path(ranges, goal);
-    List<AccessPath> paths = new ArrayList<>(List.of(plain));
-    int tried = 0;
+  /** For each column of an index, the IN subquery with the fewest values to look up. */
+  private Collection<Term> smallestSubQueries(IndexRanges ranges, Goal goal) {
+    Map<Integer, Term> smallest = new LinkedHashMap<>();
     for (Term term : goal.terms()) {
       if (term.restriction() instanceof Restriction.InSubQuery in
           && (locks() || statistics.analyzed())
           && ranges.layout().find(in.column()) != null
-          && tried++ < Subtree.MAX_SIBLINGS_WITH_CHOICE
           && ranges.canLookUp(in)) {
+        smallest.merge(in.column(), term, (a, b) -> subQueryRows(b) < subQueryRows(a) ? b : a);
+      }
+    }
+    return smallest.values();
+  }
+
+  private double subQueryRows(Term term) {
+    return compilation.subQueries().estimate((RexSubQuery) term.origin()).rows();
+  }
+
+  /** The plain ranges of an index, and those with lookups for a subquery or with skipping. */
+  List<AccessPath> pathsOf(IndexRanges ranges, Goal goal) {
+    AccessPath plain = path(ranges, goal);
+    List<AccessPath> paths = new ArrayList<>(List.of(plain));
+    for (Term term : smallestSubQueries(ranges, goal)) {
+      if (term.restriction() instanceof Restriction.InSubQuery in) {
         List<Term> terms = Stream.concat(goal.plainTerms().stream(), Stream.of(term)).toList();
         IndexRanges lookups = new IndexRanges(ranges.layout(), terms, 0);
         double ownValues = ranges.restriction().values(in.column(), false);

@@ -2,14 +2,14 @@ package io.polarj.sql.plan.analysis;
 
 import io.polarj.sql.value.type.MySqlTypeFactory;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -21,9 +21,6 @@ import org.apache.calcite.util.ImmutableBitSet;
  */
 public final class Disjunctions {
   private static final RexBuilder REX = new RexBuilder(new MySqlTypeFactory());
-
-  /** Each candidate for a common factor is compared with every other operand. */
-  private static final int MAX_CANDIDATES = 64;
 
   private Disjunctions() {}
 
@@ -49,20 +46,20 @@ public final class Disjunctions {
   static List<RexNode> factored(RexCall or) {
     List<List<RexNode>> branches =
         flatten(or, SqlKind.OR).stream().map(branch -> flatten(branch, SqlKind.AND)).toList();
-    List<RexNode> common = new ArrayList<>();
-    for (RexNode candidate : branches.getFirst().stream().limit(MAX_CANDIDATES).toList()) {
-      if (branches.stream().allMatch(branch -> contains(branch, candidate))
-          && repeatable(candidate)
-          && !contains(common, candidate)) {
-        common.add(candidate);
-      }
+    Map<TreeKey, RexNode> shared = new LinkedHashMap<>();
+    branches.getFirst().forEach(part -> shared.putIfAbsent(TreeKey.of(part), part));
+    for (int i = 1; i < branches.size() && !shared.isEmpty(); i++) {
+      shared.keySet().retainAll(Set.copyOf(TreeKey.of(branches.get(i))));
     }
-    if (common.isEmpty()) {
+    shared.values().removeIf(part -> !repeatable(part));
+    if (shared.isEmpty()) {
       return List.of(or);
     }
+    List<RexNode> common = new ArrayList<>(shared.values());
     List<RexNode> remainders = new ArrayList<>();
     for (List<RexNode> branch : branches) {
-      List<RexNode> rest = branch.stream().filter(part -> !contains(common, part)).toList();
+      List<RexNode> rest =
+          branch.stream().filter(part -> !shared.containsKey(TreeKey.of(part))).toList();
       if (rest.isEmpty()) {
         return common;
       }
@@ -118,26 +115,5 @@ public final class Disjunctions {
             operands.stream()
                 .flatMap(operand -> flatten(operand, operator.getKind()).stream())
                 .toList());
-  }
-
-  private static boolean contains(List<RexNode> conditions, RexNode wanted) {
-    return conditions.stream().anyMatch(condition -> same(condition, wanted));
-  }
-
-  /** Calcite's equality compares operators by name, which omits details such as a search mode. */
-  private static boolean same(RexNode a, RexNode b) {
-    if (!(a instanceof RexCall x && b instanceof RexCall y)) {
-      return a.equals(b);
-    }
-    return !(x instanceof RexSubQuery)
-        && x.getOperator() == y.getOperator()
-        && x.getType().equals(y.getType())
-        && (same(x.getOperands(), y.getOperands())
-            || (x.isA(SqlKind.EQUALS) && same(x.getOperands(), y.getOperands().reversed())));
-  }
-
-  private static boolean same(List<RexNode> a, List<RexNode> b) {
-    return a.size() == b.size()
-        && IntStream.range(0, a.size()).allMatch(i -> same(a.get(i), b.get(i)));
   }
 }

@@ -1,9 +1,11 @@
 package io.polarj.sql.plan.analysis;
 
+import io.polarj.sql.bind.rel.ComputedTable;
 import io.polarj.sql.bind.rel.LateralJoin;
 import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.expr.function.Volatility;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,25 +20,7 @@ import org.apache.calcite.rex.RexSubQuery;
 
 /** Properties of a relational expression that limit how it may be planned. */
 public final class Subtree {
-  /**
-   * A subquery with several strategies is planned once for each, so the planning time grows
-   * exponentially with the nesting. Only this many innermost levels get a choice.
-   */
-  private static final int MAX_LEVELS_WITH_CHOICE = 3;
-
-  /** Each alternative plan for a subquery also covers all the other conditions. */
-  public static final int MAX_SIBLINGS_WITH_CHOICE = 8;
-
   private Subtree() {}
-
-  /** The conjuncts for which the planner considers other strategies than filtering. */
-  public static List<RexSubQuery> subQueriesWithChoice(List<RexNode> conditions) {
-    return conditions.stream()
-        .filter(RexSubQuery.class::isInstance)
-        .map(RexSubQuery.class::cast)
-        .limit(MAX_SIBLINGS_WITH_CHOICE)
-        .toList();
-  }
 
   /** The tables that the tree reads, except in subqueries. */
   public static Stream<PolarTable> tables(RelNode rel) {
@@ -72,17 +56,17 @@ public final class Subtree {
 
   /** Whether the tree may be planned several times, and run for parts of its rows. */
   public static boolean allowsChoice(RelNode rel) {
-    return all(rel, MAX_LEVELS_WITH_CHOICE, Subtree::isRepeatable);
+    return all(rel, Subtree::isRepeatable);
   }
 
   /** Whether an expression leaves a choice to the level that contains it. */
   public static boolean allowsChoice(RexNode node) {
-    return all(node, MAX_LEVELS_WITH_CHOICE, Subtree::isRepeatable);
+    return all(node, Subtree::isRepeatable);
   }
 
   /** Whether the tree may be planned several times, and run once instead of for each outer row. */
   public static boolean allowsMaterialization(RelNode rel) {
-    return all(rel, MAX_LEVELS_WITH_CHOICE, references -> !references.callsStoredFunction());
+    return all(rel, references -> !references.callsStoredFunction());
   }
 
   /** Whether it makes no difference when, and for which rows, the tree's expressions run. */
@@ -94,16 +78,15 @@ public final class Subtree {
     return !references.callsVolatileBuiltIn() && !references.callsStoredFunction();
   }
 
-  private static boolean all(RelNode rel, int levels, Predicate<References> test) {
-    return levels > 0
-        && expressions(rel).stream().allMatch(node -> all(node, levels, test))
-        && rel.getInputs().stream().allMatch(input -> all(input, levels, test));
+  private static boolean all(RelNode rel, Predicate<References> test) {
+    return expressions(rel).stream().allMatch(node -> all(node, test))
+        && rel.getInputs().stream().allMatch(input -> all(input, test));
   }
 
-  private static boolean all(RexNode node, int levels, Predicate<References> test) {
+  private static boolean all(RexNode node, Predicate<References> test) {
     References references = References.of(node, Set.of());
     return test.test(references)
-        && references.subQueries().stream().allMatch(query -> all(query.rel, levels - 1, test));
+        && references.subQueries().stream().allMatch(query -> all(query.rel, test));
   }
 
   /** Whether the tree or one of its subqueries reads a selected table. */
@@ -113,13 +96,17 @@ public final class Subtree {
 
   /** Whether the tree or one of its subqueries has a selected operator. */
   public static boolean contains(RelNode rel, Predicate<RelNode> selected) {
+    return contains(rel, selected, new HashSet<>(0));
+  }
+
+  private static boolean contains(RelNode rel, Predicate<RelNode> selected, Set<RelNode> visited) {
+    if (rel instanceof ComputedTable table) {
+      return visited.add(table.query()) && contains(table.query(), selected, visited);
+    }
     return selected.test(rel)
         || Stream.concat(
-                rel.getInputs().stream(),
-                expressions(rel).stream()
-                    .flatMap(node -> References.of(node, Set.of()).subQueries().stream())
-                    .map(query -> query.rel))
-            .anyMatch(input -> contains(input, selected));
+                rel.getInputs().stream(), subQueries(expressions(rel)).map(query -> query.rel))
+            .anyMatch(input -> contains(input, selected, visited));
   }
 
   static List<RexNode> expressions(RelNode rel) {

@@ -1,5 +1,7 @@
 package io.polarj.sql.plan.join;
 
+import io.polarj.sql.expr.compare.ComparisonType;
+import io.polarj.sql.expr.convert.OperandForm;
 import io.polarj.sql.plan.analysis.Conditions;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
@@ -89,7 +91,7 @@ public record Decorrelated(RelNode rel, List<EqualityKey> keys, List<RexNode> re
               side ->
                   !RexUtil.containsCorrelation(side)
                       && (!forJoin || RexUtil.containsInputRef(side)));
-      if (key == null) {
+      if (key == null || !comparesAsField(key)) {
         others.add(condition);
       } else {
         RexNode field = new RexInputRef(fields.size(), key.right().getType());
@@ -106,6 +108,15 @@ public record Decorrelated(RelNode rel, List<EqualityKey> keys, List<RexNode> re
     }
     List<RexNode> residual = appendingTo(fields).apply(others);
     return new Decorrelated(project(rest, fields), keys, residual);
+  }
+
+  /**
+   * A join compares the outer row with a field that holds the right side, and not with that side.
+   */
+  private static boolean comparesAsField(EqualityKey key) {
+    RexNode field = new RexInputRef(0, key.right().getType());
+    return OperandForm.text(key.right()) == OperandForm.Text.PLAIN
+        && ComparisonType.hasSameRules(key.right(), field, key.left());
   }
 
   /** The copy keeps the variable by which nested subqueries read the filter's rows. */

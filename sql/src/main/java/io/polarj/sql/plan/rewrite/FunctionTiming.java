@@ -65,7 +65,10 @@ final class FunctionTiming {
     }
     Project inner = (Project) input;
     return project.copy(
-        project.getTraitSet(), inner.getInput(), over(inner).apply(items), project.getRowType());
+        project.getTraitSet(),
+        inner.getInput(),
+        Substitution.below(inner).apply(items),
+        project.getRowType());
   }
 
   private static RelNode filter(Filter filter, ImmutableBitSet compared) {
@@ -73,7 +76,8 @@ final class FunctionTiming {
     RelNode input = arrange(filter.getInput(), compared.union(fields(List.of(condition))));
     if (filter.getVariablesSet().isEmpty() && isMergeable(input)) {
       Project inner = (Project) input;
-      RelNode filtered = LogicalFilter.create(inner.getInput(), over(inner).apply(condition));
+      RelNode filtered =
+          LogicalFilter.create(inner.getInput(), Substitution.below(inner).apply(condition));
       return inner.copy(inner.getTraitSet(), List.of(filtered));
     }
     UnaryOperator<RelNode> filtered = rows -> filter.copy(filter.getTraitSet(), rows, condition);
@@ -179,16 +183,6 @@ final class FunctionTiming {
 
   private static boolean callVolatileBuiltIn(List<RexNode> nodes) {
     return nodes.stream().anyMatch(node -> References.of(node, Set.of()).callsVolatileBuiltIn());
-  }
-
-  /** Rewrites expressions over the projection's result as expressions over its input. */
-  private static RexShuttle over(Project project) {
-    return new RexShuttle() {
-      @Override
-      public RexNode visitInputRef(RexInputRef field) {
-        return project.getProjects().get(field.getIndex());
-      }
-    };
   }
 
   /** In a condition, a DETERMINISTIC function of constants runs once per statement. */

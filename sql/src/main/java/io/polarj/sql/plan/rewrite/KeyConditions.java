@@ -5,6 +5,7 @@ import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.plan.analysis.Conditions;
 import io.polarj.sql.plan.analysis.Disjunctions;
+import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.UniqueKeys;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.NullMarked;
  * a set operation. A condition goes {@code below} only if it keeps or drops such rows together.
  */
 @NullMarked
-public record KeyConditions(List<RexNode> below, List<RexNode> above) {
+record KeyConditions(List<RexNode> below, List<RexNode> above) {
 
   /** For keys that have the same positions in the operator's input as in its result. */
-  public static KeyConditions of(
+  static KeyConditions of(
       List<RexNode> conditions, Predicate<RexNode> movable, RelNode input, ImmutableBitSet keys) {
     ImmutableBitSet.Builder varying = ImmutableBitSet.builder();
     for (int key : EqualValues.distinguishable(input).intersect(keys)) {
@@ -51,33 +51,42 @@ public record KeyConditions(List<RexNode> below, List<RexNode> above) {
       ImmutableBitSet varying) {
     KeyConditions parts = new KeyConditions(new ArrayList<>(), new ArrayList<>());
     for (RexNode condition : conditions) {
-      if (!movable.test(condition)
-          || !keys.contains(References.direct(condition))
-          || !inputs.stream().allMatch(input -> ComputedKeys.compareAsColumns(condition, input))) {
+      if (!movable.test(condition)) {
         parts.above.add(condition);
-      } else if (EqualValues.treatedAlike(condition, varying)
-          || Conditions.onlyNarrowsScan(condition)) {
+      } else if (keys.contains(References.direct(condition))
+          && (EqualValues.treatedAlike(condition, varying)
+              || Conditions.onlyNarrowsScan(condition))) {
         parts.below.add(condition);
       } else {
-        parts.addWithRanges(condition, inputs.getFirst());
+        parts.addWithImplied(condition, inputs.getFirst(), keys, varying);
       }
     }
     return parts;
   }
 
   /**
-   * LIKE tells equal strings apart, but an index range has either all of them or none. IS TRUE
-   * keeps the rules from deriving the ranges again.
+   * The branches of an OR can imply a condition on the keys. LIKE tells equal strings apart, but an
+   * index range has either all of them or none. IS TRUE keeps the rules from deriving either again.
    */
-  private void addWithRanges(RexNode condition, RelNode rel) {
-    RexNode search =
+  private void addWithImplied(
+      RexNode condition, RelNode rel, ImmutableBitSet keys, ImmutableBitSet varying) {
+    Predicate<RexNode> onKeys =
+        part ->
+            !References.direct(part).isEmpty()
+                && keys.contains(References.direct(part))
+                && LogicalRewrites.plain(part)
+                && !StoredCalls.in(part);
+    RexNode implied =
         Disjunctions.implied(
             condition,
-            part -> LogicalRewrites.plain(part) && !StoredCalls.in(part) && isPatternSearch(part));
-    if (search == null) {
+            onKeys.and(part -> isPatternSearch(part) || EqualValues.treatedAlike(part, varying)));
+    if (implied == null) {
       above.add(condition);
     } else {
-      below.add(Conditions.call(rel, MySqlFunction.KEY_RANGES, List.of(search)));
+      below.add(
+          EqualValues.treatedAlike(implied, varying) && QuietConditions.raisesNothing(implied)
+              ? implied
+              : Conditions.call(rel, MySqlFunction.KEY_RANGES, List.of(implied)));
       above.add(Conditions.call(rel, SqlStdOperatorTable.IS_TRUE, List.of(condition)));
     }
   }
@@ -91,13 +100,9 @@ public record KeyConditions(List<RexNode> below, List<RexNode> above) {
 
   /** An input of the operator, with the conditions that go below it. */
   RelNode filtered(RelNode input) {
-    RexShuttle inputTypes =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef field) {
-            return RexInputRef.of(field.getIndex(), input.getRowType());
-          }
-        };
+    Substitution inputTypes =
+        new Substitution(
+            input.getCluster().getRexBuilder(), field -> RexInputRef.of(field, input.getRowType()));
     return Conditions.filter(input, inputTypes.apply(below));
   }
 }

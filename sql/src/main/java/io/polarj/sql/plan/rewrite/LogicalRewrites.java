@@ -2,6 +2,8 @@ package io.polarj.sql.plan.rewrite;
 
 import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.analysis.TreeKey;
 import io.polarj.sql.plan.estimate.PlanContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +22,7 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rel.rules.FilterJoinRule;
-import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSortTransposeRule;
-import org.apache.calcite.rel.rules.ProjectMergeRule;
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
@@ -52,11 +50,11 @@ public final class LogicalRewrites {
 
   private static final List<RelOptRule> RULES =
       List.of(
-          new BelowProject(),
+          new FilterBelowProject(),
+          new FilterBelowWindow(),
           new FilterBelowGroups(),
           new BelowSort(),
           new FilterBelowMaterialized(),
-          new FilterBelowSharedRows(),
           new FilterBelowSetOperation(),
           new IntoJoin(),
           new OutOfJoin(),
@@ -66,8 +64,18 @@ public final class LogicalRewrites {
 
   private LogicalRewrites() {}
 
-  /** Returns an equivalent tree with the same row order and fields. */
+  /**
+   * Returns an equivalent tree with the same row order and fields. Each strategy for a subquery
+   * derives its tree anew. Equal trees with further subqueries get the same result, whose plans are
+   * then found in the memo.
+   */
   public static RelNode rewrite(RelNode rel, PlanContext context) {
+    return Subtree.subQueries(rel).findAny().isEmpty()
+        ? rewritten(rel, context)
+        : context.memo().get(TreeKey.of(rel), RelNode.class, () -> rewritten(rel, context));
+  }
+
+  private static RelNode rewritten(RelNode rel, PlanContext context) {
     RelNode prepared = prepared(FunctionTiming.arrange(rel));
     return context.rewrites() && anyRuleMayApply(prepared)
         ? new RuleDriver(RULES, context::step).rewrite(prepared)
@@ -153,27 +161,6 @@ public final class LogicalRewrites {
         .allMatch(c -> independent(c, filter));
   }
 
-  private static final class BelowProject extends FilterProjectTransposeRule {
-    BelowProject() {
-      super(
-          FilterProjectTransposeRule.Config.DEFAULT
-              .withOperandFor(Filter.class, f -> true, Project.class, p -> true)
-              .withRelBuilderFactory(BUILDERS)
-              .as(FilterProjectTransposeRule.Config.class));
-    }
-
-    @Override
-    public boolean matches(RelOptRuleCall call) {
-      Filter filter = call.rel(0);
-      Project project = call.rel(1);
-      return moves(filter)
-          && project.getProjects().stream().noneMatch(References::assigns)
-          && References.direct(filter.getCondition()).asList().stream()
-              .map(field -> project.getProjects().get(field))
-              .allMatch(LogicalRewrites::plain);
-    }
-  }
-
   public static boolean plain(RexNode node) {
     References references = References.of(node, Set.of());
     return references.movable() && !references.hasSubQuery();
@@ -225,26 +212,6 @@ public final class LogicalRewrites {
       return join.getJoinType() == JoinRelType.INNER
           && join.getVariablesSet().isEmpty()
           && References.of(join.getCondition(), Set.of()).movable();
-    }
-  }
-
-  /** Merges only with a projection that selects fields, so that nothing is evaluated twice. */
-  private static final class MergeProjects extends ProjectMergeRule {
-    MergeProjects() {
-      super(
-          ProjectMergeRule.Config.DEFAULT
-              .withRelBuilderFactory(BUILDERS)
-              .as(ProjectMergeRule.Config.class));
-    }
-
-    @Override
-    public boolean matches(RelOptRuleCall call) {
-      Project top = call.rel(0);
-      Project bottom = call.rel(1);
-      return top.getVariablesSet().isEmpty()
-          && bottom.getVariablesSet().isEmpty()
-          && bottom.getProjects().stream()
-              .allMatch(p -> p instanceof RexInputRef || p instanceof RexLiteral);
     }
   }
 }

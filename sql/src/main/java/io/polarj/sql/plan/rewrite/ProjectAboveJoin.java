@@ -4,8 +4,10 @@ import io.polarj.sql.plan.analysis.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelOptUtil.InputFinder;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
@@ -17,7 +19,6 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 
 /**
  * Merges a view or derived table into the enclosing join by moving its projection above the join.
@@ -36,10 +37,12 @@ final class ProjectAboveJoin extends RelOptRule {
       return;
     }
     if (isMergeable(join.getLeft().stripped(), join.getJoinType().generatesNullsOnLeft())
-        && !computesJoinKey(join, 0)) {
+        && !computesJoinKey(join, 0)
+        && !multipliesCondition(join, 0)) {
       call.transformTo(merged(join, 0));
     } else if (isMergeable(join.getRight().stripped(), join.getJoinType().generatesNullsOnRight())
-        && !computesJoinKey(join, 1)) {
+        && !computesJoinKey(join, 1)
+        && !multipliesCondition(join, 1)) {
       call.transformTo(merged(join, 1));
     }
   }
@@ -65,6 +68,18 @@ final class ProjectAboveJoin extends RelOptRule {
         .anyMatch(field -> InputFinder.bits(columns.get(field - first)).cardinality() > 1);
   }
 
+  private static boolean multipliesCondition(Join join, int side) {
+    Project project = (Project) join.getInput(side).stripped();
+    int first = side == 0 ? 0 : join.getLeft().getRowType().getFieldCount();
+    IntFunction<RexNode> values =
+        field ->
+            field >= first && field < first + project.getProjects().size()
+                ? project.getProjects().get(field - first)
+                : RexInputRef.of(field, join.getRowType());
+    return RelOptUtil.conjunctions(join.getCondition()).stream()
+        .anyMatch(condition -> Substitution.multiplies(condition, values, project.getInput()));
+  }
+
   private static boolean readsTables(RelNode rel) {
     return (rel instanceof Project || rel instanceof Filter)
         ? readsTables(rel.getInput(0).stripped())
@@ -85,15 +100,7 @@ final class ProjectAboveJoin extends RelOptRule {
                 ? List.<RexNode>copyOf(rex.identityProjects(right.getRowType()))
                 : project.getProjects(),
             left.getRowType().getFieldCount()));
-    RexNode condition =
-        join.getCondition()
-            .accept(
-                new RexShuttle() {
-                  @Override
-                  public RexNode visitInputRef(RexInputRef field) {
-                    return fields.get(field.getIndex());
-                  }
-                });
+    RexNode condition = new Substitution(rex, fields::get).apply(join.getCondition());
     Join wider = join.copy(join.getTraitSet(), condition, left, right, join.getJoinType(), false);
     fields.replaceAll(field ->
         field instanceof RexInputRef column ? rex.makeInputRef(wider, column.getIndex()) : field);

@@ -4,12 +4,14 @@ import io.polarj.sql.bind.rel.EqualValues;
 import io.polarj.sql.parse.ast.TableHints;
 import io.polarj.sql.plan.analysis.Subtree;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -36,7 +38,12 @@ public record SubQueryBody(RelNode rows, List<RexNode> values) {
     }
     if (rel instanceof Project project
         && project.getProjects().stream().allMatch(LogicalRewrites::plain)) {
-      return new SubQueryBody(project.getInput(), project.getProjects());
+      Substitution items = Substitution.below(project);
+      List<RexNode> values = new ArrayList<>();
+      for (RexNode operand : subQuery.getOperands()) {
+        values.add(items.comparedWith(RexInputRef.of(values.size(), rel.getRowType()), operand));
+      }
+      return new SubQueryBody(project.getInput(), values);
     }
     return new SubQueryBody(
         rel, List.copyOf(rel.getCluster().getRexBuilder().identityProjects(rel.getRowType())));
