@@ -38,6 +38,10 @@ public interface Client {
   /** Reports the duration of a wait, on the thread that waited. */
   default void waitedForRowLock(long nanos) {}
 
+  /** Like {@link #waitedForRowLock}. It includes the wait of DDL for the replicas' readers. */
+  @Internal
+  default void waitedForMetadataLock(long nanos) {}
+
   /**
    * Runs a phase of DDL that reads a table, within the client's memory limits. The phase gets the
    * bytes that it may use for sorting, and must survive an exception from any read.

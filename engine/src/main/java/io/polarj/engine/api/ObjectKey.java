@@ -17,11 +17,13 @@ public record ObjectKey(Kind kind, String schema, String name) implements Compar
     /** A dropped schema in the {@link RecycleBin}. */
     RECYCLED,
     /** Stored in the definition of its table, as a trigger is. */
-    HISTOGRAM;
+    HISTOGRAM,
+    /** A statement rule, from format level 0.7. It outlasts the schema that it names. */
+    RULE;
 
     /** Whether an object of this kind belongs to a schema, and is dropped with it. */
     public boolean inSchema() {
-      return this != ACCOUNT && this != VARIABLES && this != RECYCLED;
+      return this != ACCOUNT && this != VARIABLES && this != RECYCLED && this != RULE;
     }
   }
 

@@ -93,6 +93,16 @@ public interface Transaction {
   /** Seconds to wait for a metadata lock (lock_wait_timeout). Defaults to the row lock timeout. */
   default void metadataLockWaitTimeout(int seconds) {}
 
+  /**
+   * Enters a queue and waits for admission, with the timeout of a row lock. If a statement that the
+   * queue waits for needs a lock of this transaction, the place is admitted at once. Throws {@code
+   * LockWaitTimeout} or {@code Interrupted}.
+   */
+  @Internal
+  default void await(QueuePlace place) {
+    throw new EngineException.NotSupported("queues of statements");
+  }
+
   /** Ends a lock wait of this transaction with {@code EngineException.Interrupted}. */
   void interrupt();
 

@@ -1,5 +1,6 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.api.PageReadTime;
 import io.polarj.engine.background.BackgroundThreads;
 import io.polarj.engine.buffer.EvictionCleaner.Round;
 import io.polarj.engine.error.EngineException;
@@ -319,7 +320,11 @@ public final class BufferPool implements AutoCloseable {
       }
       if (frame == null) {
         Invariant.check(!ThreadLoop.inAnyLoop(), "BufferPool", "an event loop must load no page");
+        long start = System.nanoTime();
         frame = loadPage(pageId, read);
+        if (read) {
+          PageReadTime.waitedSince(start);
+        }
       }
       if (frame != null) {
         return frame;
@@ -475,6 +480,7 @@ public final class BufferPool implements AutoCloseable {
       throw e;
     }
     lru.add(frame, true);
+    frame.loading = false;
     frame.latch.tryUnlockWrite();
     return frame;
   }
@@ -488,9 +494,11 @@ public final class BufferPool implements AutoCloseable {
     frame.loadError = null;
     long stamp = frame.latch.writeLock();
     frame.changedSectors = PageSectors.ALL;
+    frame.loading = true;
     if (table.insert(pageId, frame) == null) {
       return true;
     }
+    frame.loading = false;
     frame.latch.unlockWrite(stamp);
     returnFrame(frame);
     return false;
@@ -499,6 +507,7 @@ public final class BufferPool implements AutoCloseable {
   /** Releases a claimed frame that read-ahead has loaded. */
   void publishUnused(Frame frame) {
     lru.add(frame, false);
+    frame.loading = false;
     frame.latch.tryUnlockWrite();
     frame.unfix();
   }

@@ -1,5 +1,6 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.api.PageReadTime;
 import io.polarj.engine.page.PageId;
 import io.polarj.platform.Invariant;
 import java.lang.foreign.MemorySegment;
@@ -35,6 +36,9 @@ public final class Frame {
 
   /** The next frame in the page table's chain. Written under the chain's lock. */
   volatile Frame hashNext;
+
+  /** Whether the thread that holds the latch is reading the page. */
+  volatile boolean loading;
 
   /** Why the page is unusable, or null. Set under the exclusive latch. */
   volatile RuntimeException loadError;
@@ -86,6 +90,17 @@ public final class Frame {
 
   public StampedLock latch() {
     return latch;
+  }
+
+  /** Takes the latch and returns its stamp. A wait for the page's load counts as a page read. */
+  public long latch(boolean shared) {
+    if (!loading) {
+      return shared ? latch.readLock() : latch.writeLock();
+    }
+    long start = System.nanoTime();
+    long stamp = shared ? latch.readLock() : latch.writeLock();
+    PageReadTime.waitedSince(start);
+    return stamp;
   }
 
   public long pageId() {

@@ -190,11 +190,13 @@ final class DdlStatement implements AutoCloseable {
     long id = services.log.acquire(missing, client() == null ? "" : client().statementKind());
     loggedLocks.add(id);
     owner.waitState("Waiting for table metadata lock on replicas");
+    long start = System.nanoTime();
     try {
       long lsn = services.kernel.redo().newestLsn();
       services.kernel.redo().waitDurable(lsn, () -> owner.takeInterrupt() || owner.killed());
       awaitReplicas(id, lsn);
     } finally {
+      owner.waitedForMetadataLock(System.nanoTime() - start);
       owner.waitState(null);
     }
     replicated.addAll(missing);

@@ -112,6 +112,14 @@ public final class LockOwner {
     }
   }
 
+  /** See {@link Client#waitedForMetadataLock}. */
+  public void waitedForMetadataLock(long nanos) {
+    Client session = client;
+    if (session != null) {
+      session.waitedForMetadataLock(nanos);
+    }
+  }
+
   /** The session that runs the transaction, or null. */
   public Client client() {
     return client;

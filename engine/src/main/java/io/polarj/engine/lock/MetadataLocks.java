@@ -81,9 +81,11 @@ public final class MetadataLocks {
           case PROCEDURE -> "Waiting for stored procedure metadata lock";
           default -> "Waiting for table metadata lock";
         });
+    long start = System.nanoTime();
     try {
       graph.await(wait, timeoutNanos < 0 ? owner.timeoutNanos() : timeoutNanos);
     } finally {
+      owner.waitedForMetadataLock(System.nanoTime() - start);
       owner.waitState(null);
     }
   }

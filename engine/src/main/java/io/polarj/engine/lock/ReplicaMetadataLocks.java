@@ -177,9 +177,16 @@ public final class ReplicaMetadataLocks {
           table, MetadataMode.SHARED_READ.name(), granted, reader.connectionId());
     }
 
+    /** Readers that hold up the DDL can wait for this one only in a queue. */
     @Override
     List<LockOwner> blockers() {
-      return List.of();
+      synchronized (ReplicaMetadataLocks.this) {
+        return barriers.stream()
+            .filter(barrier -> barrier.lock.covers(table))
+            .flatMap(barrier -> barrier.blockers.stream())
+            .filter(blocker -> blocker.currentWait instanceof QueueWait)
+            .toList();
+      }
     }
 
     @Override

@@ -37,6 +37,11 @@ public abstract class Wait {
     return null;
   }
 
+  /** Runs before the waiting thread parks, and returns for how many nanoseconds it may. */
+  long poll() {
+    return Long.MAX_VALUE;
+  }
+
   /** The cost of aborting this request. The lightest member of a deadlock becomes the victim. */
   long weight() {
     return owner.weight();

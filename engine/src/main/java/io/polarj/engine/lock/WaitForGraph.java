@@ -1,6 +1,7 @@
 package io.polarj.engine.lock;
 
 import io.polarj.engine.api.LockReport;
+import io.polarj.engine.api.QueuePlace;
 import io.polarj.engine.error.EngineException;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -22,13 +23,18 @@ import java.util.stream.Stream;
  * locks share one graph, so a cycle through both kinds is detected too.
  *
  * <p>Edges are not stored: every new wait searches the lock queues for a path back to itself. The
- * lightest member of a cycle is the victim, and the new wait loses a tie.
+ * lightest member of a cycle is the victim, and the new wait loses a tie. A cycle through a {@link
+ * QueueWait} has no victim.
  *
  * <p>Thread-safe. Lock order: the detector's monitor, then one monitor of a lock table at a time.
  */
 public final class WaitForGraph {
   private final Object detector = new Object();
   private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+
+  /** Also has the waits that have not passed deadlock detection yet. */
+  private final Map<Thread, Wait> waitsByThread = new ConcurrentHashMap<>();
+
   private final LongAdder deadlocks = new LongAdder();
   private volatile LockReport.Deadlock latestDeadlock;
 
@@ -41,6 +47,7 @@ public final class WaitForGraph {
     owner.currentWait = wait;
     owner.beginWait();
     try {
+      waitsByThread.put(Thread.currentThread(), wait);
       breakCycles(wait);
       waits.add(wait);
       owner.waitsForLock(true);
@@ -48,9 +55,17 @@ public final class WaitForGraph {
     } finally {
       owner.waitsForLock(false);
       waits.remove(wait);
+      waitsByThread.remove(Thread.currentThread());
       owner.endWait();
       owner.currentWait = null;
     }
+  }
+
+  /** Enters a queue and waits as for a lock, but never throws {@code Deadlock}. */
+  public void await(LockOwner owner, QueuePlace place) {
+    QueueWait wait = new QueueWait(owner, place, waitsByThread);
+    place.enter(wait::grant);
+    await(wait, owner.timeoutNanos());
   }
 
   private void park(Wait wait, long deadline) {
@@ -74,8 +89,9 @@ public final class WaitForGraph {
         String kind = lock.isRowLock() ? "a row of " : "metadata of ";
         throw new EngineException.LockWaitTimeout(kind + lock.schema() + "." + lock.table());
       }
+      long untilPoll = wait.poll();
       if (!wait.granted()) {
-        LockSupport.parkNanos(this, Math.min(remaining, ofStatement));
+        LockSupport.parkNanos(this, Math.min(untilPoll, Math.min(remaining, ofStatement)));
       }
     }
   }
@@ -88,7 +104,11 @@ public final class WaitForGraph {
           return;
         }
         if (isDeadlock(cycle)) {
-          abortLightest(cycle);
+          cycle.stream()
+              .filter(QueueWait.class::isInstance)
+              .map(QueueWait.class::cast)
+              .findFirst()
+              .ifPresentOrElse(QueueWait::admit, () -> abortLightest(cycle));
         }
       }
     }

@@ -82,7 +82,7 @@ public final class PageMtr implements Mtr {
   }
 
   private FixedPage hold(Frame frame, long pageId, Latch latch) {
-    long stamp = latch == Latch.SHARED ? frame.latch().readLock() : frame.latch().writeLock();
+    long stamp = frame.latch(latch == Latch.SHARED);
     FixedPage page = new FixedPage(frame, pageId, latch, stamp);
     try {
       pool.requireValid(frame);

@@ -4,6 +4,7 @@ import io.polarj.engine.api.BinlogEvent;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.QueuePlace;
 import io.polarj.engine.api.Receipts.Receipt;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
@@ -465,6 +466,13 @@ public final class EngineTransaction implements Transaction {
       rollBackAsVictim();
       throw e;
     }
+  }
+
+  @Override
+  public void await(QueuePlace place) {
+    requireActive();
+    owner.clearInterrupt(); // It belongs to an earlier statement, or else the place reports it.
+    shared.waitForGraph().await(owner, place);
   }
 
   /** Throws unless the transaction may continue. Rolls it back if a replica revoked its locks. */

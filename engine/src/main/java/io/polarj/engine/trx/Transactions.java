@@ -221,6 +221,10 @@ public final class Transactions {
     return rowLocks;
   }
 
+  WaitForGraph waitForGraph() {
+    return waitForGraph;
+  }
+
   public MetadataLocks metadataLocks() {
     return metadataLocks;
   }

@@ -2,6 +2,7 @@ package io.polarj.replication.replica;
 
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.QueuePlace;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
@@ -191,6 +192,14 @@ final class LeasedTransaction implements Transaction {
   @Override
   public void metadataLockWaitTimeout(int seconds) {
     inner.metadataLockWaitTimeout(seconds);
+  }
+
+  @Override
+  public void await(QueuePlace place) {
+    read(() -> {
+      inner.await(place);
+      return null;
+    });
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.polarj.engine.lsm.cold;
 
+import io.polarj.engine.api.PageReadTime;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.lsm.block.BlockSource;
 import io.polarj.platform.Hashes;
@@ -74,8 +75,13 @@ public final class ColdObjects implements AutoCloseable {
     return new BlockSource() {
       @Override
       public byte[] read(int offset, int length) {
-        byte[] cached = cache.read(name, offset, length);
-        return cached != null ? cached : Arrays.copyOfRange(fetch(name), offset, offset + length);
+        long start = System.nanoTime();
+        try {
+          byte[] cached = cache.read(name, offset, length);
+          return cached != null ? cached : Arrays.copyOfRange(fetch(name), offset, offset + length);
+        } finally {
+          PageReadTime.waitedSince(start);
+        }
       }
 
       @Override
