@@ -418,7 +418,7 @@ class ArchitectureTest {
             "RowLockHolder|Wait|WaitForGraph|EventRecord|TransactionCopy|StatisticsStore",
             "PolarFilePath|Operations|RemoteVolume|VolumeMetadata|VolumeAccess|RedoShipper",
             "Operator|DivergentReplicas|MovePlanner|Mover|ReplicaRebuild|Recovery",
-            "BinlogConnection|FollowerProgress|Actions|Recorder|SessionRoutes|NodeSnapshot|SqlFront",
+            "BinlogConnection|FollowerProgress|Actions|Recorder|SessionRoutes|RuleRoutes|NodeSnapshot|SqlFront",
             "PoolRecorder|WatchedInstance",
             "AuditLog|LockViews|SessionViews|StrandedWriter|FlashbackStatement|InnodbStatus",
             "LockStatements|MiscellaneousFunctions|TemporalFunctions|MeasuredStatements|ClientInfo",

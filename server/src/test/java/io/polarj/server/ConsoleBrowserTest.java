@@ -10,6 +10,7 @@ import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
+import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,6 +187,58 @@ class ConsoleBrowserTest {
       assertShowsNoMarkupOrValue();
     }
     awaitText("#health", "Unreachable");
+  }
+
+  @Test
+  void slowStatementGetsARuleInOneStep() throws Exception {
+    Files.writeString(
+        data.resolve(Settings.FILE),
+        Tool.SMALL + "replica.buffer.pool.size = 16M\nctrl.http.token = " + TOKEN);
+    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data, 1);
+        SqlSession app = SqlSession.open(cluster.jdbcUrl("shop"))) {
+      String query = "SELECT SLEEP(0.6) AS `" + MARKUP + "` FROM orders WHERE k = 'private'";
+      app.run(
+          "CREATE TABLE orders (id INT PRIMARY KEY, k VARCHAR(20), KEY by_k (k))",
+          "INSERT orders VALUES (1, 'private'), (2, 'b'), (3, 'c'), (4, 'd'), (5, 'e'), (6, 'f')",
+          "SET long_query_time = 0.5",
+          query);
+      browser.get(
+          "http://admin:"
+              + TOKEN
+              + "@127.0.0.1:"
+              + ClusterIdentity.read(data).adminPort()
+              + "/#queries");
+      awaitText("#statements", "CPU ");
+      awaitText("#slow", "FROM orders");
+      String button =
+          "#slow button[value^='" + app.run("SELECT STATEMENT_DIGEST(\"" + query + "\")") + "']";
+      click(button);
+      click("#rule-pin");
+      awaitScript(
+          "['rule-note', 'rule-error'].some(id => document.getElementById(id).textContent)");
+      assertThat(browser.findElement(By.id("rule-error")).getText()).isEmpty();
+      browser.findElement(By.id("rule-running")).sendKeys("1");
+      click("#rule-save");
+      awaitText("#rules", "1 at a time");
+      assertThat(app.run("SELECT HINTS FROM information_schema.POLARJ_STATEMENT_RULES"))
+          .contains("by_k");
+      assertShowsNoMarkupOrValue();
+
+      click("#rules button");
+      browser.findElement(By.id("rule-hints")).sendKeys(" NONSENSE(");
+      click("#rule-save");
+      awaitText("#rule-error", "syntax error");
+      browser.findElement(By.id("rule-hints")).clear();
+      click("#rule-refused");
+      click("#rule-save");
+      awaitText("#rules", "refused");
+      app.fails(1227, query);
+
+      click(button);
+      click("#rule-drop");
+      awaitText("#rules", "No statement has a rule");
+      app.run(query);
+    }
   }
 
   private void watchWorkload(String url) throws SQLException {

@@ -138,6 +138,7 @@ final class ProxyFailoverTest {
       idle.run("SET @v = 7", "CREATE TEMPORARY TABLE small SELECT 8 AS n", "DO GET_LOCK('l', 0)");
       inTransaction.run("BEGIN", "INSERT INTO t (v) VALUES ('lost')", "SET @inside = 5");
       bulky.run(BIG_TEMPORARY_TABLE);
+      idle.run("CALL dbms_rule.refuse('shop', 'DELETE FROM t')");
       startEvents(cluster);
       Optional<ProcessHandle> victim =
           processes ? signalPrimary(cluster, fault) : fencePrimary(cluster);
@@ -147,6 +148,7 @@ final class ProxyFailoverTest {
         assertThat(idle.connection().isValid(60)).isTrue();
         idle.run("INSERT INTO t (v) SELECT CONCAT(@v, n, RELEASE_LOCK('l')) FROM small");
         assertThat(idle.run("SELECT GROUP_CONCAT(v) FROM t")).isEqualTo("781");
+        idle.fails(1227, "DELETE FROM t");
         assertThat(inTransaction.connection().isValid(60)).isTrue();
         assertThat(inTransaction.fails(1213, "COMMIT")).contains("failover");
         assertThat(inTransaction.run("SELECT @inside")).isEqualTo("5");

@@ -29,6 +29,7 @@ final class Assets {
             "charts.js",
             "history.js",
             "activity.js",
+            "rules.js",
             "view.js",
             "instance.js")) {
       routes.put("GET /console/" + module, _ -> file(module, SCRIPT));

@@ -61,6 +61,10 @@ final class DatabaseProbe implements AutoCloseable {
     boolean listsSessions() {
       return snapshot.isPresent() && row.maxFormatLevel().atLeast(FormatLevel.V0_3);
     }
+
+    boolean knowsRules() {
+      return row.maxFormatLevel().atLeast(FormatLevel.V0_7);
+    }
   }
 
   private final ThreadLoop loop;
@@ -191,6 +195,12 @@ final class DatabaseProbe implements AutoCloseable {
   /** Returns whether the connection existed; empty if the node did not answer. */
   Optional<Boolean> kill(Node node, long connection, boolean queryOnly) throws IOException {
     return ask(node, id -> new MonitorCodec.Kill(id, connection, queryOnly), Boolean.class);
+  }
+
+  /** Empty if the node did not answer, or its release has no statement rules. */
+  <T> Optional<T> askAboutRules(
+      Node node, LongFunction<MonitorCodec.Request> request, Class<T> type) throws IOException {
+    return node.knowsRules() ? ask(node, request, type) : Optional.empty();
   }
 
   private <T> Optional<T> ask(Node node, LongFunction<MonitorCodec.Request> request, Class<T> type)

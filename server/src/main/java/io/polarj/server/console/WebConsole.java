@@ -112,6 +112,9 @@ public final class WebConsole implements AdminExtension {
     routes.put("GET /v1/sessions", (instance, _) -> new SessionRoutes(instance).list());
     routes.put(
         "POST /v1/sessions/kill", (instance, body) -> new SessionRoutes(instance).kill(body));
+    routes.put("GET /v1/rules", (instance, _) -> new RuleRoutes(instance).list());
+    routes.put("GET /v1/rules/plan", (instance, query) -> new RuleRoutes(instance).plan(query));
+    routes.put("POST /v1/rules", (instance, body) -> new RuleRoutes(instance).set(body));
     routes.put(
         "GET /v1/backups",
         (instance, _) -> Answer.json(200, BackupListing.read(instance.settings())));

@@ -64,6 +64,9 @@ public final class MonitorService {
           sessions.statistics().recent().after(read.afterSequence());
       case MonitorCodec.ReadSessions _ -> SessionList.of(sessions.clients());
       case MonitorCodec.Kill kill -> sessions.killAsOperator(kill.connection(), !kill.queryOnly());
+      case MonitorCodec.ReadRules _ -> new RuleRequests.Listing(context.engine().rules().list());
+      case MonitorCodec.ReadPlan read -> RuleRequests.plan(read, context);
+      case MonitorCodec.SetRule set -> RuleRequests.set(set, context);
     };
   }
 }

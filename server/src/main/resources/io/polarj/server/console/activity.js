@@ -1,5 +1,6 @@
 // Renders the event log, the sessions and the slow queries.
 import {history} from './history.js';
+import {ruleButton, timeBreakdown} from './rules.js';
 import {badge, byId, count, duration, element, moment, show, sum, table} from './view.js';
 
 const MAX_ROWS = 300;
@@ -47,9 +48,9 @@ export function showSlowQueries() {
       ['Database', ({query}) => query.execution.schema ?? ''],
       ['Rows examined', ({query}) => count(query.cost.rowsExamined), 'number'],
       ['Rows sent', ({query}) => count(query.cost.rowsSent), 'number'],
-      ['Lock wait', ({query: {cost}}) =>
-        cost.lockNanos ? duration(cost.lockNanos / 1e9) : '–', 'number'],
       ['Duration', ({query}) => duration(query.cost.nanos / 1e9), 'number'],
+      ['Time spent on', ({query: {cost}}) => timeBreakdown(cost.times, cost.nanos)],
+      ['', ({query: {execution, hash}}) => ruleButton(execution.schema, hash, execution.digest)],
     ]),
     omitted(history.slow, ''));
 }

@@ -6,6 +6,7 @@ import {
   BACKUP_ADVICE, INSTANCE, IS_DEFAULT, NAME, isIdle, isSinglePort, select,
 } from './instance.js';
 import * as panels from './panels.js';
+import {connectRules, refreshRules, showTimeLegend} from './rules.js';
 import {byId, element, show} from './view.js';
 
 const POLL_MILLIS = 2000;
@@ -83,6 +84,12 @@ async function refreshSessions() {
   }
 }
 
+async function refreshVisibleRules() {
+  if (location.hash === '#queries') {
+    await refreshRules();
+  }
+}
+
 function showTab() {
   const tabs = [...document.querySelectorAll('.tab')];
   const shown = tabs.find(tab => `#${tab.dataset.tab}` === location.hash) ?? tabs[0];
@@ -91,6 +98,7 @@ function showTab() {
     link.ariaCurrent = link.hash === `#${shown.dataset.tab}` ? 'page' : null;
   }
   refreshSessions();
+  refreshVisibleRules();
 }
 
 function showActions(instance, runs) {
@@ -116,6 +124,7 @@ async function refresh(instance) {
   panels.showNodes(database, current().throughput ?? {});
   plot();
   showEvents();
+  await refreshVisibleRules();
   showSlowQueries();
   panels.showStatements(database);
   panels.showLockWaits(database);
@@ -201,5 +210,7 @@ byId('event-kind').onchange = showEvents;
 window.onhashchange = showTab;
 byId('cancel').onclick = () => byId('dialog').close();
 byId('statement-node').onchange = () => panels.showStatements(database);
+connectRules(request);
+showTimeLegend();
 showTab();
 poll();

@@ -1,5 +1,6 @@
 // Renders the responses of the admin API.
 import {BACKUP_ADVICE, isIdle, isSinglePort, linkTo} from './instance.js';
+import {addTimes, ruleButton, timeBreakdown} from './rules.js';
 import {
   badge, bar, byId, bytes, count, dateTime, duration, element, show, table,
 } from './view.js';
@@ -109,13 +110,13 @@ export function showStatements({nodes, statistics}) {
   const merged = new Map();
   for (const name of selected ? [selected] : names) {
     for (const row of statistics[name]?.statements ?? []) {
-      const key = JSON.stringify([row.schema, row.digest]);
+      const key = JSON.stringify([row.schema, row.hash ?? row.digest]);
       const other = merged.get(key) ?? {};
       const total = {...row, maxNanos: Math.max(row.maxNanos, other.maxNanos ?? 0)};
       for (const field of ['calls', 'errors', 'totalNanos', 'rowsExamined']) {
         total[field] += other[field] ?? 0;
       }
-      merged.set(key, total);
+      merged.set(key, {...total, times: addTimes(row.times, other.times)});
     }
   }
   const rows = [...merged.values()].sort((a, b) => b.totalNanos - a.totalNanos);
@@ -129,6 +130,8 @@ export function showStatements({nodes, statistics}) {
     ['Max', row => duration(row.maxNanos / 1e9), 'number'],
     ['Total time', row => duration(row.totalNanos / 1e9), 'number'],
     ['', row => bar(row.totalNanos, rows[0].totalNanos)],
+    ['Time spent on', row => timeBreakdown(row.times, row.totalNanos)],
+    ['', row => ruleButton(row.schema, row.hash, row.digest)],
   ]));
 }
 

@@ -25,6 +25,9 @@ public interface FunctionContext {
 
   @Nullable String queryAttribute(String name);
 
+  /** The hash of a statement's digest. Throws if the text does not parse. */
+  String statementDigest(String sql);
+
   /** Empty if the database has neither a binary log nor a replication source. */
   Optional<GtidSet> executedGtids();
 

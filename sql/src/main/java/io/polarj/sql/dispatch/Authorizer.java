@@ -28,6 +28,7 @@ import io.polarj.engine.schema.ForeignKey;
 import io.polarj.sql.context.Store;
 import io.polarj.sql.context.Store.Capability;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.admin.RuleProcedures;
 import io.polarj.sql.exec.ddl.RecycleProcedures;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Grant;
@@ -89,6 +90,8 @@ final class Authorizer {
       case BinlogCommand command -> binlog(command);
       case ReplicaCommand _ -> privileges.requireGlobal(SUPER, Privilege.REPLICATION_SLAVE_ADMIN);
       case ProgramDdl ddl -> programDdl(ddl);
+      case ProgramCommand.Call call when RuleProcedures.Procedure.named(call.name()).isPresent() ->
+          privileges.requireGlobal(SUPER, SYSTEM_VARIABLES_ADMIN);
       // These check the privileges on the original of an entry.
       case ProgramCommand.Call call
           when RecycleProcedures.Procedure.named(call.name(), session).isPresent() -> {}

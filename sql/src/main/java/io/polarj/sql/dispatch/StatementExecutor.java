@@ -51,6 +51,7 @@ import io.polarj.sql.session.Redirect;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowCollector;
+import io.polarj.sql.session.rule.Admission;
 import io.polarj.sql.session.transfer.SessionState;
 import io.polarj.sql.spill.RowQueue;
 import java.io.UncheckedIOException;
@@ -291,11 +292,16 @@ public final class StatementExecutor {
                   : new ServerFiles(session.variable(TableVariables.SECURE_FILE_PRIV)),
               sink);
       case NamedCommand command -> named.run(command, sink);
+      case ProgramCommand.Call call -> {
+        try (Admission _ = engine.rules().admitCall(session, outline)) {
+          programs.run(call, parameters, sink);
+        }
+      }
       case ProgramCommand command -> programs.run(command, parameters, sink);
       case ProgramDdl ddl -> new ProgramStatements(engine, session).run(ddl, sink);
       case Show show -> new ShowStatement(show, session, engine, parameters).run(sink);
       case Statement.Query _, Statement.Dml _, Statement.Explain _, Statement.Ddl _ ->
-          engine.execute(session, sql, statement, parameters, sink);
+          engine.execute(session, sql, outline, statement, parameters, sink);
     }
   }
 

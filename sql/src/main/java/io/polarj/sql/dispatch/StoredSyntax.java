@@ -57,6 +57,7 @@ final class StoredSyntax {
 
   private static final Map<String, Pattern> SINCE_0_7 =
       Map.of(
+          "STATEMENT_DIGEST", Pattern.compile("(?<! \\.) STATEMENT_DIGEST \\("),
           "GROUP BY ROLLUP (...)", Pattern.compile(" GROUP BY ROLLUP \\("),
           "EXPLAIN with INTO or FOR SCHEMA",
               Pattern.compile(

@@ -286,6 +286,26 @@ public enum SqlError implements ErrorCode {
   TOO_MANY_USER_CONNECTIONS(
       1203, "42000", "User %s already has more than 'max_user_connections' active connections"),
   USER_LIMIT_REACHED(1226, "42000", "User '%s' has exceeded the '%s' resource (current value: %d)"),
+  RULE_REFUSES(
+      1227,
+      "42000",
+      "Statement rule %s refuses this statement; an administrator can lift it with dbms_rule.allow"),
+  RULE_QUEUE_FULL(
+      1226,
+      "42000",
+      "Statement rule %s lets %d such statements run and %d wait on this node; retry later"),
+  RULE_QUEUE_TIMEOUT(
+      1226,
+      "42000",
+      "Statement rule %s kept this statement waiting for innodb_lock_wait_timeout; retry later"),
+  RULE_INVALID(1210, "HY000", "Cannot change the statement rule: %s"),
+  RULE_APPLIES(1003, "HY000", "Statement rule %s %s"),
+  RULE_HINTS_IGNORED(
+      3128,
+      "HY000",
+      "The plan hints of a statement rule are ignored, because %s is missing; pin the plan again"),
+  RULE_PINS_PART(1105, "HY000", "Hints cannot pin %s, so the planner still chooses there"),
+  PARSE_IN_DIGEST_FUNCTION(3676, "HY000", "Could not parse argument to digest function: \"%s\"."),
   PROCACCESS_DENIED(1370, "42000", "%s command denied to user %s for routine '%s'"),
   REVOKE_GRANTS(
       1269, "HY000", "Can't revoke all privileges for one or more of the requested users"),

@@ -6,7 +6,10 @@ import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementSize;
 import io.polarj.sql.memory.HeapSize;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -25,12 +28,16 @@ final class PlanCache {
 
   private record Text(String session, String sql, int parameterCount) {}
 
-  private final Cache<PlanKey, StatementPlan> plans;
+  /** {@code number} rises with each plan. */
+  record Entry(StatementPlan plan, PlanSubject subject, long number) {}
+
+  private final Cache<PlanKey, Entry> plans;
   private final Cache<Text, ParameterContexts> contexts;
   private final LongAdder hits = new LongAdder();
   private final LongAdder misses = new LongAdder();
 
   private final AtomicLong additions = new AtomicLong();
+  private final AtomicLong numbers = new AtomicLong();
   private volatile long sweptVersion;
 
   PlanCache(int entriesMax) {
@@ -38,7 +45,7 @@ final class PlanCache {
     plans =
         Caffeine.newBuilder()
             .maximumWeight(MAX_BYTES)
-            .<PlanKey, StatementPlan>weigher((key, plan) -> weight(bytes(key, plan), minBytes))
+            .<PlanKey, Entry>weigher((key, entry) -> weight(bytes(key, entry.plan()), minBytes))
             .build();
     contexts =
         Caffeine.newBuilder()
@@ -65,14 +72,26 @@ final class PlanCache {
   }
 
   StatementPlan get(PlanKey key) {
-    StatementPlan plan = plans.getIfPresent(key);
+    Entry entry = plans.getIfPresent(key);
+    StatementPlan plan = entry == null ? null : entry.plan();
     boolean usable = plan != null && plan.basis().current();
     (usable ? hits : misses).increment();
     return usable ? plan : null;
   }
 
-  void put(PlanKey key, StatementPlan plan) {
-    plans.put(key, plan);
+  void put(PlanKey key, StatementPlan plan, PlanSubject subject) {
+    plans.put(key, new Entry(plan, subject, numbers.incrementAndGet()));
+  }
+
+  /** The newest plan of a digest. One that was made for unusual values is the last resort. */
+  Optional<Entry> newest(String schema, String digest) {
+    return plans.asMap().entrySet().stream()
+        .filter(cached -> cached.getValue().subject().matches(schema, digest))
+        .max(
+            Comparator.comparing(
+                    (Map.Entry<PlanKey, Entry> cached) -> cached.getKey().sizeClasses().isEmpty())
+                .thenComparingLong(cached -> cached.getValue().number()))
+        .map(Map.Entry::getValue);
   }
 
   void put(String sql, ParameterContexts inferred) {
@@ -86,7 +105,7 @@ final class PlanCache {
   void sweepIfDue(long catalogVersion) {
     if (additions.incrementAndGet() % ADDITIONS_PER_SWEEP == 0 && catalogVersion != sweptVersion) {
       sweptVersion = catalogVersion;
-      plans.asMap().values().removeIf(plan -> !plan.basis().catalog().current());
+      plans.asMap().values().removeIf(entry -> !entry.plan().basis().catalog().current());
       contexts.asMap().values().removeIf(inferred -> inferred.catalogVersion() < catalogVersion);
     }
   }

@@ -16,8 +16,10 @@ import io.polarj.sql.exec.statement.HintEffects;
 import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.exec.statement.StatementPlanner;
 import io.polarj.sql.exec.statement.StatementTables;
+import io.polarj.sql.parse.RuleHints;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.StatementHints;
 import io.polarj.sql.parse.ast.Trees;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.variable.HintedVariables;
@@ -25,6 +27,7 @@ import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Binds and plans statements, and owns the plan cache. Thread-safe. */
@@ -53,7 +56,8 @@ final class PlanProvider {
 
   BoundStatement bind(Statement statement, Session session, List<ParameterType> types) {
     session.audit().binds(statement);
-    return onCurrentCatalog(session, () -> binder.bind(statement, BindInputs.of(session), types));
+    BindInputs inputs = BindInputs.of(session, StatementHints.of(statement));
+    return onCurrentCatalog(session, () -> binder.bind(statement, inputs, types));
   }
 
   /** Binds a statement whose parameters have no values yet. */
@@ -110,16 +114,18 @@ final class PlanProvider {
   StatementPlan cached(
       Session session,
       String text,
+      PlanSubject subject,
       Supplier<Statement> statement,
       Parameters parameters,
       boolean fresh,
       String sizeClasses) {
-    PlanKey key = new PlanKey(session.planKey(), text, parameters.types(), sizeClasses);
+    PlanKey key =
+        new PlanKey(session.planKey(), text, parameters.types(), sizeClasses, subject.hints());
     StatementPlan plan = fresh ? null : cache.get(key);
     if (plan == null) {
-      plan = create(session, statement.get(), parameters);
+      plan = create(session, statement.get(), parameters, subject.hints());
       if (plan.basis().cacheable()) {
-        cache.put(key, plan);
+        cache.put(key, plan, subject);
         // A sweep reads the catalog, for which a replica needs its lease.
         if (plan.basis().catalog().hasStoredTables()) {
           cache.sweepIfDue(engine.catalog().version());
@@ -127,6 +133,28 @@ final class PlanProvider {
       }
     }
     return plan;
+  }
+
+  Optional<PlanCache.Entry> newestCached(String schema, String digest) {
+    return cache.newest(schema, digest);
+  }
+
+  /** Plans a statement with the hints of its rule, which may be empty. */
+  StatementPlan create(Session session, Statement statement, Parameters parameters, String hints) {
+    if (hints.isEmpty()) {
+      return create(session, statement, parameters);
+    }
+    Statement ruled = RuleHints.add(statement, hints);
+    TimeLimit.beforePlanning(session, ruled);
+    StatementPlan plan = create(session, ruled, parameters);
+    if (StatementHints.of(ruled).ruleTables().isEmpty()) {
+      return plan;
+    }
+    // Planning has locked the tables, so their indexes can no longer change.
+    return HintEffects.missingIndex(ruled, catalogTables, session)
+        .map(
+            index -> create(session, RuleHints.addWithoutPlan(statement, hints, index), parameters))
+        .orElse(plan);
   }
 
   /** Plans a statement without using the cache. */

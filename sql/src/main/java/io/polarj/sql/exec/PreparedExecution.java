@@ -16,9 +16,15 @@ final class PreparedExecution implements PlanRunner.PlanSource {
   private final PreparedStatementPlan statement;
   private final Object[] given;
   private final Object[] values;
+  private final String ruleHints;
 
   PreparedExecution(
-      PlanProvider plans, Session session, PreparedStatementPlan statement, Object[] given) {
+      PlanProvider plans,
+      Session session,
+      PreparedStatementPlan statement,
+      Object[] given,
+      String ruleHints) {
+    this.ruleHints = ruleHints;
     this.plans = plans;
     this.session = session;
     this.statement = statement;
@@ -59,17 +65,25 @@ final class PreparedExecution implements PlanRunner.PlanSource {
 
   private StatementPlan plan(Parameters parameters, boolean fresh, String sizeClasses) {
     if (!statement.planned()) {
-      return plans.create(session, statement.statement(), parameters);
+      return plans.create(session, statement.statement(), parameters, ruleHints);
     }
     boolean first = sizeClasses.isEmpty();
     StatementPlan plan =
-        first && !fresh ? statement.current(session.planKey(), parameters.types()) : null;
+        first && !fresh
+            ? statement.current(session.planKey(), parameters.types(), ruleHints)
+            : null;
     if (plan == null) {
       plan =
           plans.cached(
-              session, statement.cacheText(), statement::statement, parameters, fresh, sizeClasses);
+              session,
+              statement.cacheText(),
+              statement.subject(session, ruleHints),
+              statement::statement,
+              parameters,
+              fresh,
+              sizeClasses);
       if (first) {
-        statement.current(plan, session.planKey(), parameters.types());
+        statement.current(plan, session.planKey(), parameters.types(), ruleHints);
       }
     }
     return plan;

@@ -4,6 +4,8 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.session.Session;
+import io.polarj.sql.session.monitor.StatementDigest;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.ParameterContext;
 import io.polarj.sql.value.type.ParameterType;
@@ -29,6 +31,12 @@ final class PreparedStatementPlan implements PreparedPlan {
 
   private String planKey;
   private ParameterType[] types;
+  private String ruleHints;
+
+  /** The text that rules match. Null for an expression. */
+  private Outline written;
+
+  private StatementDigest digest;
 
   PreparedStatementPlan(
       String schema,
@@ -38,6 +46,7 @@ final class PreparedStatementPlan implements PreparedPlan {
       List<ResultColumn> columns) {
     this.schema = schema;
     this.outline = outline;
+    this.written = outline;
     this.statement = statement;
     this.parameterCount = parameterCount;
     this.columns = List.copyOf(columns);
@@ -98,24 +107,53 @@ final class PreparedStatementPlan implements PreparedPlan {
     contexts = inferred;
   }
 
+  /** For a statement whose {@link #sql} is only a key of the plan cache. The text may be null. */
+  PreparedStatementPlan writtenAs(Outline text) {
+    written = text;
+    return this;
+  }
+
+  /** Null for an expression. */
+  Outline written() {
+    return written;
+  }
+
+  StatementDigest digest(Session session) {
+    if (digest == null) {
+      digest = StatementRules.digest(session, written.text(), written.lexerOptions());
+    }
+    return digest;
+  }
+
+  PlanSubject subject(Session session, String hints) {
+    return new PlanSubject(
+        schema,
+        written == null ? null : written.text(),
+        session.variables().parserOptions(),
+        written == null || written == outline ? null : statement,
+        hints);
+  }
+
   /** Whether it is a query or DML. */
   boolean planned() {
     return statement instanceof Statement.Query || statement instanceof Statement.Dml;
   }
 
   /** Returns the most recent plan if it is still valid for these types, or null. */
-  StatementPlan current(String sessionKey, ParameterType[] givenTypes) {
+  StatementPlan current(String sessionKey, ParameterType[] givenTypes, String hints) {
     StatementPlan plan = recent == null ? null : recent.get();
     return plan != null
             && plan.basis().cacheable()
             && plan.basis().current()
             && planKey.equals(sessionKey)
+            && ruleHints.equals(hints)
             && Arrays.equals(types, givenTypes)
         ? plan
         : null;
   }
 
-  void current(StatementPlan newPlan, String sessionKey, ParameterType[] newTypes) {
+  void current(StatementPlan newPlan, String sessionKey, ParameterType[] newTypes, String hints) {
+    ruleHints = hints;
     recent = new WeakReference<>(newPlan);
     planKey = sessionKey;
     types = newTypes;

@@ -29,6 +29,7 @@ import io.polarj.sql.lex.DigestedStatement;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.lex.StatementSize;
+import io.polarj.sql.metadata.rule.StatementRule;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.ClientSyntax;
 import io.polarj.sql.parse.MySqlParser;
@@ -39,6 +40,8 @@ import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
+import io.polarj.sql.session.rule.Admission;
+import io.polarj.sql.session.rule.NodeRules;
 import io.polarj.sql.session.variable.HintedVariables;
 import io.polarj.sql.spill.RowQueue;
 import io.polarj.sql.value.type.ParameterContext;
@@ -66,6 +69,8 @@ public final class SqlEngine {
   private final PlanProvider plans;
   private final PlanRunner runner;
   private final DdlRunner ddlRunner;
+  private final NodeRules nodeRules;
+  private final StatementRules rules;
   private volatile ReplicaControl replicaControl = ReplicaControl.NONE;
 
   public SqlEngine(Engine engine, ServerInfo server) {
@@ -77,16 +82,19 @@ public final class SqlEngine {
     this.engine = engine;
     this.server = server;
     this.tableActivity = new TableActivity(engine.catalog());
+    this.nodeRules = new NodeRules(engine.catalog());
     this.informationSchema =
         new InformationSchema(
             engine,
             tableActivity,
             () -> server.processes().stream().map(process -> process.shortened().toRow()),
             this::status,
-            this::replicaStatus);
+            this::replicaStatus,
+            nodeRules);
     CatalogTables catalogTables = new CatalogTables(engine.catalog());
     this.binder = new Binder(catalogTables);
     this.plans = new PlanProvider(engine, informationSchema, catalogTables, binder);
+    this.rules = new StatementRules(engine, nodeRules, plans);
     this.runner = new PlanRunner(server, spillSpace, tableActivity);
     this.ddlRunner = new DdlRunner(engine, server, catalogTables, binder, plans, runner);
   }
@@ -179,16 +187,26 @@ public final class SqlEngine {
 
   private void execute(
       Session session, PreparedStatementPlan statement, Object[] values, ResultSink sink) {
-    PreparedExecution execution = new PreparedExecution(plans, session, statement, values);
     switch (statement.statement()) {
-      case Statement.Ddl ddl -> ddlRunner.run(session, ddl, execution.parameters(), sink);
+      case Statement.Ddl ddl ->
+          ddlRunner.run(
+              session,
+              ddl,
+              new PreparedExecution(plans, session, statement, values, "").parameters(),
+              sink);
       case Statement.Explain explain ->
           session
               .database()
-              .runIn(schemaOf(explain, session), () -> explain(session, explain, execution, sink));
+              .runIn(
+                  schemaOf(explain, session),
+                  () -> explain(session, explain, statement, values, sink));
       default -> {
         TimeLimit.beforePlanning(session, statement.statement());
-        runner.run(session, execution.values(), sink, execution);
+        try (Admission admission = rules.admit(session, statement)) {
+          PreparedExecution execution =
+              new PreparedExecution(plans, session, statement, values, admission.hints());
+          runner.run(session, execution.values(), sink, execution);
+        }
       }
     }
   }
@@ -203,17 +221,29 @@ public final class SqlEngine {
     }
   }
 
-  /** Runs a parsed statement. Its plan is cached under {@code sql}. */
+  /** Runs the query of an expression or a command. Its plan is cached under {@code sql}. */
   public void execute(
       Session session, String sql, Statement statement, Object[] parameters, ResultSink sink) {
+    execute(session, sql, null, statement, parameters, sink);
+  }
+
+  /** The same for a statement of a client or a stored program, whose text a rule can match. */
+  public void execute(
+      Session session,
+      String sql,
+      Outline written,
+      Statement statement,
+      Object[] parameters,
+      ResultSink sink) {
     execute(
         session,
         new PreparedStatementPlan(
-            session.currentSchema(),
-            new Outline(sql, session.variables().parserOptions().lexer()),
-            statement,
-            parameters.length,
-            List.of()),
+                session.currentSchema(),
+                new Outline(sql, session.variables().parserOptions().lexer()),
+                statement,
+                parameters.length,
+                List.of())
+            .writtenAs(written),
         parameters,
         sink);
   }
@@ -248,13 +278,32 @@ public final class SqlEngine {
           return parsed.statement();
         };
 
-    runner.run(
-        session,
-        parameters,
-        sink,
-        (fresh, sizeClasses) ->
-            plans.cached(
-                session, digest.text(), statement, Parameters.of(parameters), fresh, sizeClasses));
+    try (Admission admission =
+        nodeRules.admit(
+            session,
+            () -> StatementRules.digest(session, digest.text(), options.lexer()),
+            hints -> TimeLimit.beforeWaiting(session, statement.get(), hints))) {
+      PlanSubject subject =
+          new PlanSubject(
+              session.currentSchema(),
+              digest.text(),
+              session.variables().parserOptions(),
+              null,
+              admission.hints());
+      runner.run(
+          session,
+          parameters,
+          sink,
+          (fresh, sizeClasses) ->
+              plans.cached(
+                  session,
+                  digest.text(),
+                  subject,
+                  statement,
+                  Parameters.of(parameters),
+                  fresh,
+                  sizeClasses));
+    }
   }
 
   public void load(Session session, LoadData load, FileSource files, ResultSink sink) {
@@ -278,7 +327,14 @@ public final class SqlEngine {
   }
 
   private void explain(
-      Session session, Statement.Explain explain, PreparedExecution execution, ResultSink sink) {
+      Session session,
+      Statement.Explain explain,
+      PreparedStatementPlan statement,
+      Object[] values,
+      ResultSink sink) {
+    StatementRule rule = rules.explained(session, statement.written());
+    PreparedExecution execution =
+        new PreparedExecution(plans, session, statement, values, rule == null ? "" : rule.hints());
     if (explain.analyze()) {
       if (!explain.format().equals("TREE")) {
         throw SqlError.NOT_SUPPORTED_YET.with(
@@ -297,7 +353,7 @@ public final class SqlEngine {
       try (HintedVariables hinted = HintEffects.setVariables(explain, session)) {
         hinted.warn(session);
       }
-      Explanation.send(plan, explain, session, sink);
+      Explanation.send(plan, explain, rule == null ? null : rule.title(), session, sink);
     } catch (EngineException e) {
       throw EngineErrors.translated(e, "", server.primaryAddress());
     }
@@ -333,6 +389,10 @@ public final class SqlEngine {
    */
   public Object literalDefault(ColumnDef column, Session session) {
     return new ColumnDefaults(binder).literalValue(column, session);
+  }
+
+  public StatementRules rules() {
+    return rules;
   }
 
   public DdlRunner ddl() {

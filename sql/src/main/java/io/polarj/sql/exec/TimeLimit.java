@@ -5,6 +5,7 @@ import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.metadata.variable.Variables;
+import io.polarj.sql.parse.RuleHints;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.variable.HintedVariables;
@@ -38,6 +39,11 @@ final class TimeLimit {
         limit(session, query.hints().maxExecutionMillis());
       }
     }
+  }
+
+  /** For a statement that must wait under its rule, which has these hints. */
+  static void beforeWaiting(Session session, Statement statement, String ruleHints) {
+    beforePlanning(session, ruleHints.isEmpty() ? statement : RuleHints.add(statement, ruleHints));
   }
 
   static void beforeRunning(Session session, StatementPlan plan) {

@@ -101,6 +101,7 @@ public final class Digest {
       }
       default -> {
         copy();
+        signAt = -1;
         signAllowed = false;
         typeWord = false;
         literalNext = false;

@@ -95,6 +95,15 @@ public enum StatementKind {
     };
   }
 
+  /** The text from the first keyword of a query or DML statement on, as after EXPLAIN. */
+  public static String plannedPart(String sql, LexerOptions options) {
+    Lexer lexer = new Lexer(sql, options);
+    do {
+      lexer.advance();
+    } while (lexer.kind() != TokenKind.END && !of(lexer, sql).planned());
+    return sql.substring(lexer.start());
+  }
+
   /** Whether it is a query or DML, whose plan can be cached. */
   public boolean planned() {
     return this == SELECT || this == INSERT || this == REPLACE || this == UPDATE || this == DELETE;

@@ -1,6 +1,7 @@
 package io.polarj.sql.operator;
 
 import io.polarj.platform.loop.Uninterruptible;
+import io.polarj.sql.context.StatusCounts;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.StoredRowMemory;
 import java.util.ArrayDeque;
@@ -10,6 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,7 @@ public final class PartQueue<R> implements AutoCloseable {
   private final int degree;
   private final Execution execution;
   private final ConnectionMemory memory;
+  private final StatusCounts statistics;
   private final Deque<Part<R>> parts = new ArrayDeque<>();
   private int poolTasks;
   private volatile boolean closed;
@@ -61,6 +64,7 @@ public final class PartQueue<R> implements AutoCloseable {
     this.degree = degree;
     this.execution = execution;
     this.memory = execution.session().memory();
+    this.statistics = execution.session().statistics();
     execution.transaction().beginParallelReads();
   }
 
@@ -109,13 +113,13 @@ public final class PartQueue<R> implements AutoCloseable {
           continue;
         }
       }
-      run(next);
+      run(next, Supplier::get);
     }
   }
 
   private void work() {
     for (Part<R> next = claimOrRetire(); next != null; next = claimOrRetire()) {
-      run(next);
+      run(next, statistics::runAsWorker);
     }
   }
 
@@ -135,10 +139,12 @@ public final class PartQueue<R> implements AutoCloseable {
     return null;
   }
 
-  private void run(Part<R> part) {
+  private void run(Part<R> part, Function<Supplier<R>, R> measuring) {
     R result = null;
     try {
-      result = StoredRowMemory.reading(memory, () -> part.task.apply(part.worker));
+      result =
+          measuring.apply(
+              () -> StoredRowMemory.reading(memory, () -> part.task.apply(part.worker)));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A real error recurs when the session's thread repeats the part, and is reported there.
       LOG.debug("a worker gave up a part of a scan", e);

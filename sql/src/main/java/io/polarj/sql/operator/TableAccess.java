@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param table the ordinal of {@link Execution#table}
  * @param alias the name by which the statement refers to the table
+ * @param textOffset where the text of the statement, or of a view, refers to it
  * @param keys null reads the whole index. For a union, they only show whether a row can match.
  * @param partitions null unless the table is partitioned
  * @param search null except for a FULLTEXT index
@@ -41,6 +42,7 @@ public record TableAccess(
     int table,
     TableDef def,
     String alias,
+    int textOffset,
     IndexDef index,
     AccessType type,
     KeyPlan keys,
@@ -68,6 +70,7 @@ public record TableAccess(
         table,
         def,
         alias,
+        textOffset,
         index,
         type,
         keys,

@@ -23,11 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlWith;
 
 /**
  * Applies the optimizer hints and STRAIGHT_JOINs of a parsed statement to its table references. A
@@ -77,11 +76,12 @@ final class HintResolver {
   private long maxExecutionMillis;
   private boolean rewrites = true;
 
-  private HintResolver(String sql, LexerOptions options, SqlNode root) {
+  private HintResolver(
+      String sql, LexerOptions options, SqlNode root, UnaryOperator<TableReference> edited) {
     this.sql = sql;
     this.options = options;
     this.root = root;
-    this.blocks = QueryBlock.allIn(root);
+    this.blocks = QueryBlock.allIn(root, edited);
   }
 
   /**
@@ -104,7 +104,9 @@ final class HintResolver {
       return statement;
     }
     Function<SqlNode, StatementHints> hints =
-        root -> new HintResolver(sql, outline.lexerOptions(), root).resolve(tokens, ignored);
+        root ->
+            new HintResolver(sql, outline.lexerOptions(), root, table -> table)
+                .resolve(tokens, ignored);
     return switch (statement) {
       case Statement.Query query ->
           new Statement.Query(query.node(), query.targets(), hints.apply(query.node()));
@@ -148,7 +150,21 @@ final class HintResolver {
     comments.forEach(
         (comment, block) -> Hint.readAll(sql, comment, options, hint -> nameBlock(hint, block)));
     comments.forEach(this::applyComment);
-    return new StatementHints(warnings, indexHints, settings, maxExecutionMillis, rewrites);
+    return result();
+  }
+
+  /** Resolves a comment that is not part of the statement, as if it were in its outermost block. */
+  static StatementHints resolveComment(
+      String comment, SqlNode root, UnaryOperator<TableReference> edited) {
+    HintResolver resolver = new HintResolver(comment, LexerOptions.DEFAULT, root, edited);
+    resolver.applyComment(
+        new HintComment(0, comment.length()), QueryBlock.top(root, resolver.blocks));
+    return resolver.result();
+  }
+
+  private StatementHints result() {
+    return new StatementHints(
+        warnings, indexHints, settings, maxExecutionMillis, rewrites, Map.of());
   }
 
   /**
@@ -227,7 +243,7 @@ final class HintResolver {
     } else if (!variable.isHintable()) {
       warn(SqlError.NOT_HINT_UPDATABLE_VARIABLE, "'" + hint.name() + "'");
     } else if (decided.add(new Subject(null, null, "SET_VAR " + variable))) {
-      settings.add(new StatementHints.Setting(variable, hint.value()));
+      settings.add(new StatementHints.Setting(variable, hint.value(), false));
     } else {
       warn(SqlError.HINT_CONFLICT, "SET_VAR(" + variable + "=" + hint.value() + ") ");
     }
@@ -272,14 +288,7 @@ final class HintResolver {
     if (hint.arguments().size() != 1 || !hint.arguments().getFirst().name().matches("\\d{1,10}")) {
       return false;
     }
-    SqlNode query = root instanceof SqlOrderBy ordered ? ordered.query : root;
-    int bodyOffset = query instanceof SqlWith with ? QueryBlock.offset(with.body) : 0;
-    boolean top =
-        blocks.stream()
-            .filter(each -> each.offset() >= bodyOffset)
-            .limit(1)
-            .anyMatch(block::equals);
-    if (!top || root.isA(SqlKind.DML)) {
+    if (!block.equals(QueryBlock.top(root, blocks)) || root.isA(SqlKind.DML)) {
       warn(SqlError.HINT_MAX_EXECUTION_TIME);
     } else if (decide(hint, new Subject(block, null, "time"))) {
       maxExecutionMillis = Long.parseLong(hint.arguments().getFirst().name());

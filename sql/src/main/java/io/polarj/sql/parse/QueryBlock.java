@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDelete;
@@ -17,8 +18,10 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUpdate;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
 
 /**
@@ -31,17 +34,27 @@ final class QueryBlock {
   private final Map<String, List<TableReference>> tablesByAlias = new LinkedHashMap<>();
   private final Map<String, TableReference> namedTables = new HashMap<>();
   private final Map<String, SqlNode> commonTables;
+  private final UnaryOperator<TableReference> edited;
   private String name;
 
-  private QueryBlock(SqlNode statement, SqlNode from, Map<String, SqlNode> commonTables) {
+  private QueryBlock(
+      SqlNode statement,
+      SqlNode from,
+      Map<String, SqlNode> commonTables,
+      UnaryOperator<TableReference> edited) {
+    this.edited = edited;
     this.offset = offset(statement);
     this.from = from;
     this.commonTables = commonTables;
     addItems(from);
   }
 
-  /** The blocks of a statement in the order of their keywords, named as in MySQL. */
-  static List<QueryBlock> allIn(SqlNode statement) {
+  /**
+   * The blocks of a statement in the order of their keywords, named as in MySQL.
+   *
+   * @param edited gives the reference that takes the hints for one of the statement
+   */
+  static List<QueryBlock> allIn(SqlNode statement, UnaryOperator<TableReference> edited) {
     List<SqlNode> nodes = Trees.nodes(statement);
     Map<String, SqlNode> commonTables = new HashMap<>();
     for (SqlNode node : nodes) {
@@ -52,11 +65,12 @@ final class QueryBlock {
     List<QueryBlock> blocks = new ArrayList<>();
     for (SqlNode node : nodes) {
       switch (node) {
-        case SqlSelect select -> blocks.add(new QueryBlock(node, select.getFrom(), commonTables));
+        case SqlSelect select ->
+            blocks.add(new QueryBlock(node, select.getFrom(), commonTables, edited));
         case SqlUpdate update ->
-            blocks.add(new QueryBlock(node, update.getTargetTable(), commonTables));
+            blocks.add(new QueryBlock(node, update.getTargetTable(), commonTables, edited));
         case SqlDelete delete ->
-            blocks.add(new QueryBlock(node, delete.getTargetTable(), commonTables));
+            blocks.add(new QueryBlock(node, delete.getTargetTable(), commonTables, edited));
         default -> {}
       }
     }
@@ -65,6 +79,18 @@ final class QueryBlock {
       blocks.get(i).name = "select#" + (i + 1);
     }
     return blocks;
+  }
+
+  /** The outermost block, which follows those of its WITH clause. Null if there is none. */
+  static QueryBlock top(SqlNode root, List<QueryBlock> blocks) {
+    SqlNode query = root instanceof SqlOrderBy ordered ? ordered.query : root;
+    int bodyOffset =
+        switch (query) {
+          case SqlWith with -> offset(with.body);
+          case SqlUpdate _, SqlDelete _ -> offset(query);
+          default -> 0;
+        };
+    return blocks.stream().filter(each -> each.offset() >= bodyOffset).findFirst().orElse(null);
   }
 
   static int offset(SqlNode node) {
@@ -98,7 +124,7 @@ final class QueryBlock {
   private void addItem(String alias, SqlNode item) {
     tablesByAlias.put(alias, tablesIn(item));
     if (item instanceof TableReference table && commonTable(table) == null) {
-      namedTables.put(alias, table);
+      namedTables.put(alias, edited.apply(table));
     }
   }
 
@@ -112,6 +138,7 @@ final class QueryBlock {
             commonTable(table) == null
                 ? Stream.of(table)
                 : Trees.tables(commonTable(table)).stream())
+        .map(edited)
         .toList();
   }
 

@@ -285,7 +285,7 @@ public final class CurrentStatement {
         : error;
   }
 
-  boolean killed() {
+  public boolean killed() {
     return statementKilled || connectionKilled;
   }
 

@@ -109,7 +109,8 @@ public final class Session implements QueryContext {
             temporaryTables,
             placement,
             writes,
-            memory);
+            memory,
+            statistics.timer());
     this.xa = new SessionXa(this, transactions);
     this.audit = new SessionAudit(this, services.sessions().audit());
   }

@@ -6,6 +6,7 @@ import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.memory.StoredRowMemory;
 import io.polarj.sql.session.monitor.StatementDigest;
+import io.polarj.sql.session.monitor.StatementTimer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ record SessionClient(Session session) implements Client {
   @Override
   public String statementKind() {
     String sql = currentStatement();
-    return sql == null ? "" : StatementDigest.of(null, sql, LexerOptions.CLIENT).kind();
+    return sql == null ? "" : StatementDigest.abridged(sql, LexerOptions.CLIENT).kind();
   }
 
   @Override
@@ -60,7 +61,12 @@ record SessionClient(Session session) implements Client {
 
   @Override
   public void waitedForRowLock(long nanos) {
-    session.statistics().addLockWait(nanos);
+    session.statistics().timer().waited(StatementTimer.Wait.ROW_LOCK, nanos);
+  }
+
+  @Override
+  public void waitedForMetadataLock(long nanos) {
+    session.statistics().timer().waited(StatementTimer.Wait.METADATA_LOCK, nanos);
   }
 
   @Override

@@ -2,6 +2,12 @@ package io.polarj.sql.session;
 
 import io.polarj.sql.context.FunctionContext;
 import io.polarj.sql.context.UserVariable;
+import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
+import io.polarj.sql.lex.StatementSize;
+import io.polarj.sql.parse.MySqlParser;
+import io.polarj.sql.parse.ParserOptions;
+import io.polarj.sql.session.monitor.StatementDigest;
 import io.polarj.sql.value.gtid.GtidSet;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -33,6 +39,20 @@ record SessionFunctionState(Session session) implements FunctionContext {
   @Override
   public @Nullable String queryAttribute(String name) {
     return session.statement().attribute(name);
+  }
+
+  @Override
+  public String statementDigest(String sql) {
+    ParserOptions options = session.interruptibleParsing();
+    session.statement().plansWith(StatementSize.of(sql, options.lexer()).planningBytes());
+    try {
+      MySqlParser.parse(sql, options);
+    } catch (SqlException e) {
+      throw e.error() == SqlError.PARSE
+          ? SqlError.PARSE_IN_DIGEST_FUNCTION.with(e.getMessage())
+          : e;
+    }
+    return StatementDigest.of(null, sql, options.lexer()).hash();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.polarj.sql.session;
 import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectKey;
+import io.polarj.engine.api.QueuePlace;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Suspensions;
 import io.polarj.engine.api.Transaction;
@@ -21,6 +22,7 @@ import io.polarj.sql.metadata.variable.VariableValues;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.CommandEffects.CommitPoint;
 import io.polarj.sql.session.TransactionActivity.Commit;
+import io.polarj.sql.session.monitor.StatementTimer;
 import io.polarj.sql.session.move.Mobility;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,7 @@ public final class SessionTransaction {
   private final SessionPlacement placement;
   private final WriteAdmission writes;
   private final ConnectionMemory memory;
+  private final StatementTimer timer;
   private final Allocation locks;
   private final List<Named> savepoints = new ArrayList<>();
   private final TransactionActivity activity = new TransactionActivity();
@@ -56,7 +59,7 @@ public final class SessionTransaction {
   private boolean withSnapshot;
   private boolean lost;
 
-  /** Whether {@link #lockDefinition} began the transaction, and nothing else has used it. */
+  /** Whether {@link #forLocking} began the transaction, and nothing else has used it. */
   private boolean onlyLocksDefinitions;
 
   /** The {@link #characteristics} before such a transaction began, or null. */
@@ -85,7 +88,9 @@ public final class SessionTransaction {
       TemporaryTables temporaryTables,
       SessionPlacement placement,
       WriteAdmission writes,
-      ConnectionMemory memory) {
+      ConnectionMemory memory,
+      StatementTimer timer) {
+    this.timer = timer;
     this.memory = memory;
     this.locks = memory.allocate();
     this.writes = writes;
@@ -111,6 +116,16 @@ public final class SessionTransaction {
 
   /** Keeps DDL from changing a view or routine until the transaction ends. */
   public void lockDefinition(ObjectKey object) {
+    engine.lockDefinition(forLocking(), object);
+  }
+
+  /** See {@link Transaction#await}. */
+  public void await(QueuePlace place) {
+    Transaction transaction = forLocking();
+    timer.measure(StatementTimer.Wait.QUEUE, () -> transaction.await(place));
+  }
+
+  private Transaction forLocking() {
     boolean begins = current == null;
     if (begins) {
       consistency.awaitReadable();
@@ -118,7 +133,7 @@ public final class SessionTransaction {
     }
     Transaction transaction = currentOrNew();
     onlyLocksDefinitions |= begins;
-    engine.lockDefinition(transaction, object);
+    return transaction;
   }
 
   /**
@@ -508,7 +523,11 @@ public final class SessionTransaction {
     Transaction transaction = forget();
     if (transaction != null && transaction.active()) {
       announceCommit(transaction, point);
-      transaction.commit();
+      if (transaction.id() == 0) {
+        transaction.commit();
+      } else {
+        timer.measure(StatementTimer.Wait.COMMIT, transaction::commit);
+      }
       long lsn = transaction.commitLsn();
       if (lsn != 0) {
         consistency.committed();

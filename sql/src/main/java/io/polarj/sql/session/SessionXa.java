@@ -4,6 +4,7 @@ import io.polarj.engine.api.XaBranches;
 import io.polarj.engine.api.Xid;
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.session.monitor.StatementTimer;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -75,7 +76,7 @@ public final class SessionXa {
     attached = null;
     transaction.xaState(XaState.NONE);
     try {
-      branches.prepare(xid, transaction.forget());
+      durably(() -> branches.prepare(xid, transaction.forget()));
     } catch (RuntimeException e) {
       if (!branches.prepared().contains(xid)) {
         detached().remove(xid);
@@ -87,7 +88,7 @@ public final class SessionXa {
   public void commit(Xid xid, boolean onePhase) {
     if (!xid.equals(attached)) {
       long beforeLsn = session.consistency().visibleLsn();
-      completePrepared(xid, branches -> branches.commit(xid, session.client()));
+      durably(() -> completePrepared(xid, branches -> branches.commit(xid, session.client())));
       session.consistency().committedAfter(beforeLsn);
     } else if (transaction.xaState() == XaState.ROLLBACK_ONLY) {
       release();
@@ -142,5 +143,9 @@ public final class SessionXa {
       attached = null;
       transaction.xaState(XaState.NONE);
     }
+  }
+
+  private void durably(Runnable step) {
+    session.statistics().timer().measure(StatementTimer.Wait.COMMIT, step);
   }
 }

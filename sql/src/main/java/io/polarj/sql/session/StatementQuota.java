@@ -31,7 +31,7 @@ public final class StatementQuota {
       use(ResourceLimit.MAX_QUERIES_PER_HOUR);
     }
     if (limits.containsKey(ResourceLimit.MAX_UPDATES_PER_HOUR)
-        && StatementDigest.of(null, sql, lexer).command().changesData()) {
+        && StatementDigest.abridged(sql, lexer).command().changesData()) {
       use(ResourceLimit.MAX_UPDATES_PER_HOUR);
     }
   }

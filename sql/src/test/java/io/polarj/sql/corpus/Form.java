@@ -47,6 +47,7 @@ record Form(
           Map.entry("TIMESTAMPADD", withUnits("TIMESTAMPADD(UNIT, 2, #)")),
           Map.entry("TIMESTAMPDIFF", List.of("TIMESTAMPDIFF(DAY, #, c_date)")),
           Map.entry("EXTRACT", withUnits("EXTRACT(UNIT FROM #)", "WEEK", "DAY_HOUR", "YEAR_MONTH")),
+          Map.entry("STATEMENT_DIGEST", List.of("STATEMENT_DIGEST('SELECT 1')")),
           Map.entry("GET_FORMAT", List.of("GET_FORMAT(DATE, #)")),
           Map.entry("DATE_FORMAT", List.of("DATE_FORMAT(#, '%Y-%m-%d %H:%i:%s %M %W %%')")),
           Map.entry("STR_TO_DATE", List.of("STR_TO_DATE(#, '%Y')", "STR_TO_DATE(#, '%s.%f')")),

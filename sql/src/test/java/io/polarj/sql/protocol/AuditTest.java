@@ -192,6 +192,13 @@ final class AuditTest {
               "account CREATE USER 'a'@'%' IDENTIFIED BY ?, 'b' IDENTIFIED BY ? ACCOUNT LOCK 0",
               "account DELETE FROM mysql.user WHERE user = 'b' 0");
       assertThat(
+              node.after(
+                  "CALL dbms_rule.limit_concurrency(NULL, 'TABLE t', 9)",
+                  "CALL dbms_rule.refuse(NULL, 'UPDATE u SET password = 70707')"))
+          .containsExactly(
+              "ddl CALL dbms_rule.limit_concurrency(NULL, 'TABLE t', 9) 0",
+              "ddl CALL dbms_rule.refuse(NULL, ?) 0");
+      assertThat(
               node.after("CALL dbms_recycle.purge_table('x')", "CALL dbms_recycle.show_tables()"))
           .containsExactly("ddl CALL dbms_recycle.purge_table(?) 1146");
     }

@@ -46,6 +46,7 @@ final class ClusterSteps {
           Step.of(NODES, 1, ClusterSteps::consoleAction, "POST /v1/actions/add-reader"),
           Step.of(NODES, 1, ClusterSteps::consoleAction, "POST /v1/actions/switchover"),
           Step.of(NODES, 2, ClusterSteps::killSession, "POST /v1/sessions/kill"),
+          Step.of(NODES, 1, ClusterSteps::limitStatement, "POST /v1/rules"),
           Step.of(NODES, 1, (estate, call) -> call.run(estate.anyRunning()), "upgrade finalize"));
 
   private ClusterSteps() {}
@@ -224,6 +225,11 @@ final class ClusterSteps {
     Site.await("the action", () -> !state.get().equals("RUNNING"));
     System.out.println(site.list("/v1/actions").getFirst());
     return state.get().equals("SUCCEEDED");
+  }
+
+  /** Every later backup, branch and standby must be able to read the stored rule. */
+  private static void limitStatement(Estate estate, Call call) {
+    call.field("digest", "5a".repeat(32)).field("maxRunning", 1).run(estate.anyRunning());
   }
 
   /** The session's uncommitted row must not appear. */

@@ -60,6 +60,8 @@ final class Exemptions {
           "GET /v1/instances",
           "GET /v1/history",
           "GET /v1/sessions",
+          "GET /v1/rules",
+          "GET /v1/rules/plan",
           "GET /v1/backups",
           "GET /v1/actions");
 

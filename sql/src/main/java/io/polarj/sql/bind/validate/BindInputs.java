@@ -9,7 +9,11 @@ import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.variable.SqlMode;
 import io.polarj.sql.metadata.variable.SystemVariable;
+import io.polarj.sql.parse.ast.StatementHints;
+import io.polarj.sql.parse.ast.TableModifiers;
+import io.polarj.sql.parse.ast.TableReference;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,15 +27,18 @@ import org.jspecify.annotations.Nullable;
 public final class BindInputs {
   private final QueryContext session;
   private final boolean bindsCheck;
+  private final Map<TableReference, TableModifiers> ruleTables;
 
-  private BindInputs(QueryContext session, boolean bindsCheck) {
+  private BindInputs(
+      QueryContext session, boolean bindsCheck, Map<TableReference, TableModifiers> ruleTables) {
+    this.ruleTables = ruleTables;
     this.session = session;
     this.bindsCheck = bindsCheck;
   }
 
   /** For a CHECK, whose patterns must match the same rows in every sql_mode. */
   public static BindInputs ofCheck(QueryContext session) {
-    return new BindInputs(session, true);
+    return new BindInputs(session, true, Map.of());
   }
 
   /** Whether the backslash is the escape character of a pattern that names none. */
@@ -40,7 +47,16 @@ public final class BindInputs {
   }
 
   public static BindInputs of(QueryContext session) {
-    return new BindInputs(session, false);
+    return new BindInputs(session, false, Map.of());
+  }
+
+  /** For a statement to which a rule may have added hints. */
+  public static BindInputs of(QueryContext session, StatementHints hints) {
+    return new BindInputs(session, false, hints.ruleTables());
+  }
+
+  TableModifiers modifiers(TableReference table) {
+    return ruleTables.getOrDefault(table, table.modifiers());
   }
 
   public <T> T variable(SystemVariable<T> variable) {

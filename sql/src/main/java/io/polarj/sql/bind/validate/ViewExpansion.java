@@ -164,7 +164,7 @@ public final class ViewExpansion {
     ViewDefinition view = find(name);
     List<Privilege> needed = changed.getOrDefault(name, List.of(Privilege.SELECT));
     require(name, needed);
-    TableModifiers written = name.modifiers();
+    TableModifiers written = session.modifiers(name);
     TableModifiers modifiers = written.asOf() == null ? written.withAsOf(asOf()) : written;
     if (open.isEmpty()
         && modifiers.lock() != null

@@ -3,15 +3,13 @@ package io.polarj.sql.catalog.system;
 import static io.polarj.sql.catalog.SystemSchemas.PERFORMANCE_SCHEMA;
 import static io.polarj.sql.catalog.SystemSchemas.SYS;
 
-import io.polarj.platform.Hashes;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.DigestTotals;
 import io.polarj.sql.session.monitor.StatementDigest;
-import java.nio.charset.StandardCharsets;
+import io.polarj.sql.session.monitor.StatementTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +28,9 @@ final class DigestViews {
     tables.add(
         VirtualTable.in(PERFORMANCE_SCHEMA, "events_statements_summary_global_by_event_name")
             .namedRows(DigestViews::eventRows));
+    tables.add(
+        VirtualTable.in(PERFORMANCE_SCHEMA, "polarj_statement_times")
+            .namedRows(session -> digests(session).map(DigestViews::timesRow)));
     for (String prefix : List.of("", "x$")) {
       tables.add(
           VirtualTable.in(SYS, prefix + "statement_analysis")
@@ -55,18 +56,14 @@ final class DigestViews {
         + digest.command().name().substring("COM_".length()).toLowerCase(Locale.ROOT);
   }
 
-  static String hash(StatementDigest digest) {
-    return HexFormat.of()
-        .formatHex(Hashes.sha256().digest(digest.text().getBytes(StandardCharsets.UTF_8)));
-  }
-
   private static Row sums(DigestTotals totals) {
     return Row.of("COUNT_STAR", totals.calls())
         .and("SUM_TIMER_WAIT", Duration.ofNanos(totals.totalNanos()))
         .and("MIN_TIMER_WAIT", Duration.ofNanos(totals.minNanos()))
         .and("AVG_TIMER_WAIT", Duration.ofNanos(totals.totalNanos() / totals.calls()))
         .and("MAX_TIMER_WAIT", Duration.ofNanos(totals.maxNanos()))
-        .and("SUM_LOCK_TIME", Duration.ofNanos(totals.lockNanos()))
+        .and("SUM_LOCK_TIME", Duration.ofNanos(totals.times().rowLockNanos()))
+        .and("SUM_CPU_TIME", Duration.ofNanos(totals.times().cpuNanos()))
         .and("SUM_ERRORS", totals.errors())
         .and("SUM_WARNINGS", totals.warnings())
         .and("SUM_ROWS_AFFECTED", totals.rowsAffected())
@@ -75,7 +72,7 @@ final class DigestViews {
   }
 
   private static Row identified(Row row, DigestTotals totals) {
-    return row.and("DIGEST", hash(totals.digest()))
+    return row.and("DIGEST", totals.digest().hash())
         .and("FIRST_SEEN", totals.firstSeen())
         .and("LAST_SEEN", totals.lastSeen());
   }
@@ -85,6 +82,21 @@ final class DigestViews {
         .and("SCHEMA_NAME", totals.digest().schema())
         .and("DIGEST_TEXT", totals.digest().text())
         .and("QUERY_SAMPLE_SEEN", totals.lastSeen());
+  }
+
+  private static Row timesRow(DigestTotals totals) {
+    StatementTimes times = totals.times();
+    return Row.of("SCHEMA_NAME", totals.digest().schema())
+        .and("DIGEST", totals.digest().hash())
+        .and("DIGEST_TEXT", totals.digest().text())
+        .and("COUNT_STAR", totals.calls())
+        .and("TOTAL_SECONDS", totals.totalNanos() / 1e9)
+        .and("CPU_SECONDS", times.cpuNanos() / 1e9)
+        .and("PAGE_READ_SECONDS", times.pageReadNanos() / 1e9)
+        .and("ROW_LOCK_SECONDS", times.rowLockNanos() / 1e9)
+        .and("METADATA_LOCK_SECONDS", times.metadataLockNanos() / 1e9)
+        .and("COMMIT_SECONDS", times.commitNanos() / 1e9)
+        .and("QUEUE_SECONDS", times.queueNanos() / 1e9);
   }
 
   private static Stream<Row> eventRows(Session session) {
@@ -109,7 +121,8 @@ final class DigestViews {
         .and("total_latency", Duration.ofNanos(totals.totalNanos()))
         .and("max_latency", Duration.ofNanos(totals.maxNanos()))
         .and("avg_latency", Duration.ofNanos(totals.totalNanos() / totals.calls()))
-        .and("lock_latency", Duration.ofNanos(totals.lockNanos()))
+        .and("lock_latency", Duration.ofNanos(totals.times().rowLockNanos()))
+        .and("cpu_latency", Duration.ofNanos(totals.times().cpuNanos()))
         .and("rows_sent", totals.rowsSent())
         .and("rows_sent_avg", totals.rowsSent() / calls)
         .and("rows_examined", totals.rowsExamined())

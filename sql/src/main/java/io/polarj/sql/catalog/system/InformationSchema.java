@@ -11,6 +11,7 @@ import io.polarj.sql.context.TableActivity;
 import io.polarj.sql.operator.NameCondition;
 import io.polarj.sql.operator.VirtualRows;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.rule.NodeRules;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +33,8 @@ public final class InformationSchema {
       TableActivity activity,
       Supplier<Stream<Object[]>> processes,
       Supplier<Map<String, Long>> sqlStatus,
-      Supplier<Map<String, Object>> replicaStatus) {
+      Supplier<Map<String, Object>> replicaStatus,
+      NodeRules rules) {
     catalog = engine.catalog();
     views = new StoredViews(engine.catalog(), new CatalogTables(engine.catalog()));
     add(views.table());
@@ -59,6 +61,7 @@ public final class InformationSchema {
     add(HistogramView.table());
     add(new LsmViews(engine).table());
     add(new FlashbackViews(engine).table());
+    add(new RuleViews(rules).table());
     new TablespaceRows(engine).tables().forEach(this::add);
   }
 

@@ -148,7 +148,7 @@ final class SessionViews {
         .and("EVENT_NAME", DigestViews.eventName(digest))
         .and("TIMER_WAIT", Duration.ofSeconds(process.seconds()))
         .and("SQL_TEXT", process.statement())
-        .and("DIGEST", DigestViews.hash(digest))
+        .and("DIGEST", digest.hash())
         .and("DIGEST_TEXT", digest.text())
         .and("CURRENT_SCHEMA", process.schema())
         .and("EXECUTION_ENGINE", ENGINE);

@@ -7,6 +7,7 @@ import io.polarj.sql.audit.AuditClass;
 import io.polarj.sql.context.StoredPrograms;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
+import io.polarj.sql.exec.admin.RuleProcedures;
 import io.polarj.sql.exec.ddl.RecycleProcedures;
 import io.polarj.sql.expr.Values;
 import io.polarj.sql.expr.convert.TypedValue;
@@ -36,6 +37,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The call stack of one session's stored programs. Used by the connection's thread only. */
@@ -71,11 +73,7 @@ public final class ProgramRuntime implements StoredPrograms {
   public void run(ProgramCommand command, Object[] parameters, ResultSink sink) {
     Frame.Caught caught = running() ? frames.element().caught.peek() : null;
     switch (command) {
-      case ProgramCommand.Call call ->
-          RecycleProcedures.Procedure.named(call.name(), session)
-              .ifPresentOrElse(
-                  builtIn -> callBuiltIn(builtIn, call, parameters, sink),
-                  () -> new ProcedureCall(this, session, call).run(parameters, sink));
+      case ProgramCommand.Call call -> call(call, parameters, sink);
       case ProgramCommand.Signal signal -> {
         new Diagnostics(this, session, caught).signal(signal);
         sink.ok(0, 0, "");
@@ -87,30 +85,53 @@ public final class ProgramRuntime implements StoredPrograms {
     }
   }
 
-  private void callBuiltIn(
+  private void call(ProgramCommand.Call call, Object[] bound, ResultSink sink) {
+    Optional<RuleProcedures.Procedure> ofRules = RuleProcedures.Procedure.named(call.name());
+    if (ofRules.isPresent()) {
+      new RuleProcedures(engine, session)
+          .call(ofRules.get(), beginBuiltIn(ofRules.get(), true, call, bound));
+      sink.ok(0, 0, "");
+      return;
+    }
+    RecycleProcedures.Procedure.named(call.name(), session)
+        .ifPresentOrElse(
+            builtIn -> callRecycleBin(builtIn, call, bound, sink),
+            () -> new ProcedureCall(this, session, call).run(bound, sink));
+  }
+
+  private void callRecycleBin(
       RecycleProcedures.Procedure procedure,
       ProgramCommand.Call call,
       Object[] bound,
       ResultSink sink) {
+    List<String> arguments =
+        beginBuiltIn(procedure, procedure != RecycleProcedures.Procedure.SHOW_TABLES, call, bound);
+    if (arguments.contains(null)) {
+      throw SqlError.WRONG_ARGUMENTS.with(procedure);
+    }
+    session.audit().callsBuiltIn(arguments);
+    engine.ddl().call(session, procedure, arguments, engine.views(), results(sink));
+    sink.ok(0, 0, "");
+  }
+
+  /** Returns the arguments of a built-in procedure as texts, which may be null. */
+  private List<String> beginBuiltIn(
+      Enum<?> procedure, boolean isDdl, ProgramCommand.Call call, Object[] bound) {
     if (substatementKind != null) {
       throw SqlError.STMT_NOT_ALLOWED_IN_SF_OR_TRG.with(procedure);
     }
     session.placement().beforeSideEffect();
-    if (procedure != RecycleProcedures.Procedure.SHOW_TABLES) {
+    if (isDdl) {
       session.audit().reclassify(AuditClass.DDL);
     }
     session.consistency().awaitReadable();
     List<String> arguments = new ArrayList<>();
     for (ProgramCommand.Argument argument : call.arguments()) {
-      Object value = evaluate(argument.value(), argument.value().parameters(bound));
-      if (value == null) {
-        throw SqlError.WRONG_ARGUMENTS.with(procedure);
-      }
-      arguments.add(Values.toText(value instanceof TypedValue typed ? typed.value() : value));
+      Object given = evaluate(argument.value(), argument.value().parameters(bound));
+      Object value = given instanceof TypedValue typed ? typed.value() : given;
+      arguments.add(value == null ? null : Values.toText(value));
     }
-    session.audit().callsBuiltIn(arguments);
-    engine.ddl().call(session, procedure, arguments, engine.views(), results(sink));
-    sink.ok(0, 0, "");
+    return arguments;
   }
 
   private ProgramResults results(ResultSink sink) {

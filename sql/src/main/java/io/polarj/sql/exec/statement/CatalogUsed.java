@@ -16,9 +16,9 @@ import java.util.Set;
  * on other tables leaves the plan valid. Thread-safe.
  */
 public final class CatalogUsed {
-  /** No plan depends on these, and each run of an event changes the event. */
+  /** No plan depends on these. A rule's hints are in the key of the plan cache. */
   private static final Set<ObjectKey.Kind> UNUSED =
-      Set.of(ObjectKey.Kind.EVENT, ObjectKey.Kind.VARIABLES);
+      Set.of(ObjectKey.Kind.EVENT, ObjectKey.Kind.VARIABLES, ObjectKey.Kind.RULE);
 
   private final Catalog catalog;
   private final List<TableDef> tables;

@@ -130,8 +130,12 @@ final class ExplainRows {
 
   private static void addExtra(Block block, int row, String note) {
     if (row < block.rows.size()) {
-      block.rows.get(row)[EXTRA] = with((String) block.rows.get(row)[EXTRA], note);
+      addExtra(block.rows.get(row), note);
     }
+  }
+
+  static void addExtra(Object[] row, String note) {
+    row[EXTRA] = with((String) row[EXTRA], note);
   }
 
   private void tables(PlanNode node, boolean sorted) {

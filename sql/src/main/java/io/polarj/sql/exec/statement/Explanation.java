@@ -57,6 +57,8 @@ public final class Explanation {
   static PlanNode source(StatementPlan plan) {
     return switch (plan) {
       case QueryPlan query -> query.node();
+      case IntoVariablesPlan into -> source(into.query());
+      case IntoFilePlan into -> source(into.query());
       case UpdatePlan update -> update.source();
       case DeletePlan delete -> delete.source();
       case InsertPlan insert -> insert.source();
@@ -65,8 +67,13 @@ public final class Explanation {
     };
   }
 
+  /** {@code rule} is the title of the statement's rule, or null. */
   public static void send(
-      StatementPlan plan, Statement.Explain explain, Session session, ResultSink sink) {
+      StatementPlan plan,
+      Statement.Explain explain,
+      String rule,
+      Session session,
+      ResultSink sink) {
     if (explain.variable() != null) {
       assign(plan, explain, session);
       sink.ok(0, 0, "");
@@ -75,11 +82,15 @@ public final class Explanation {
     switch (format(explain, session)) {
       case "TRADITIONAL" -> {
         sink.columns(COLUMNS);
-        ExplainRows.of(plan).forEach(sink::row);
+        List<Object[]> rows = ExplainRows.of(plan);
+        if (rule != null) {
+          ExplainRows.addExtra(rows.getFirst(), "Statement rule " + rule);
+        }
+        rows.forEach(sink::row);
       }
       case "TREE" -> {
         sink.columns(DOCUMENT);
-        sink.row(new Object[] {tree(plan)});
+        sink.row(new Object[] {tree(plan) + (rule == null ? "" : "Statement rule " + rule + "\n")});
       }
       case "JSON" -> {
         sink.columns(DOCUMENT);

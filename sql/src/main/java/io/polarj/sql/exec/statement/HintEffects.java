@@ -10,6 +10,7 @@ import io.polarj.sql.session.Session;
 import io.polarj.sql.session.variable.HintedVariables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What optimizer hints do in each execution of a plan: they raise warnings, set variables and limit
@@ -25,13 +26,10 @@ public record HintEffects(
 
   /** Adds a warning for each index that a hint names and its table does not have. */
   public static HintEffects of(Statement statement, TableLookup tables, Session session) {
-    StatementHints hints = hints(statement);
+    StatementHints hints = StatementHints.of(statement);
     List<StatementHints.Warning> warnings = new ArrayList<>(hints.warnings());
     for (StatementHints.IndexNames hinted : hints.indexHints()) {
-      List<String> names = hinted.table().names;
-      String schema = names.size() > 1 ? names.getFirst() : session.currentSchema();
-      TableDef table =
-          schema == null ? null : tables.resolve(BindInputs.of(session), schema, names.getLast());
+      TableDef table = table(hinted, tables, session);
       if (table == null) {
         warnings.add(unresolved(hinted, ""));
         continue;
@@ -43,21 +41,39 @@ public record HintEffects(
       }
     }
     return new HintEffects(
-        warnings, hints.settings(), hints.maxExecutionMillis(), hints.rewrites());
+        warnings,
+        hints.settings().stream().filter(setting -> !setting.onlyForPlanning()).toList(),
+        hints.maxExecutionMillis(),
+        hints.rewrites());
+  }
+
+  /** Names an index that a hint requires, and that is missing or invisible. */
+  public static Optional<String> missingIndex(
+      Statement statement, TableLookup tables, Session session) {
+    for (StatementHints.IndexNames hinted : StatementHints.of(statement).indexHints()) {
+      TableDef table = table(hinted, tables, session);
+      for (String name : hinted.hint().enabled() ? hinted.hint().indexes() : List.<String>of()) {
+        if (table == null
+            || table.indexes().stream()
+                .noneMatch(
+                    index -> index.options().visible() && index.name().equalsIgnoreCase(name))) {
+          return Optional.of("the index `" + name + "` of " + hinted.tableText());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static TableDef table(
+      StatementHints.IndexNames hinted, TableLookup tables, Session session) {
+    List<String> names = hinted.table().names;
+    String schema = names.size() > 1 ? names.getFirst() : session.currentSchema();
+    return schema == null ? null : tables.resolve(BindInputs.of(session), schema, names.getLast());
   }
 
   /** Applies the statement's SET_VAR hints, for binding and planning. */
   public static HintedVariables setVariables(Statement statement, Session session) {
-    return HintedVariables.apply(session, hints(statement).settings());
-  }
-
-  private static StatementHints hints(Statement statement) {
-    return switch (statement) {
-      case Statement.Query query -> query.hints();
-      case Statement.Dml dml -> dml.hints();
-      case Statement.Explain explain -> hints(explain.statement());
-      default -> StatementHints.NONE;
-    };
+    return HintedVariables.apply(session, StatementHints.of(statement).settings());
   }
 
   private static StatementHints.Warning unresolved(StatementHints.IndexNames hinted, String index) {

@@ -69,6 +69,14 @@ public final class SessionFunctions {
     alias("SESSION_USER", "USER");
     alias("SYSTEM_USER", "USER");
     dynamic("CURRENT_ROLE", STABLE, 0, 0, text(1024), (a, c) -> currentRole(c.session()));
+    dynamic(
+        "STATEMENT_DIGEST",
+        STABLE,
+        1,
+        1,
+        text(64),
+        (a, c) ->
+            a[0] == null ? null : c.session().functions().statementDigest(Values.toText(a[0])));
     dynamic("VERSION", STABLE, 0, 0, text(64), (a, c) -> c.settings().variable(Variables.VERSION));
     dynamic(
         "CONNECTION_ID",

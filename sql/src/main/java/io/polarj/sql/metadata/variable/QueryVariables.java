@@ -9,15 +9,16 @@ import java.util.List;
 public final class QueryVariables {
   /** The bytes that one sort buffer, hash table or row buffer may hold before it spills. */
   public static final SystemVariable<Long> WORK_MEMORY =
-      implemented("polarj_work_memory", BOTH, VariableTypes.UNSIGNED, 256L << 20);
+      implemented("polarj_work_memory", BOTH, VariableTypes.UNSIGNED, 256L << 20).hintable();
 
   /** The threads that one scan may use, including the session's own. */
   public static final SystemVariable<Long> PARALLEL_DEGREE =
       implemented(
-          "polarj_parallel_degree",
-          BOTH,
-          VariableTypes.integer(1, 64),
-          (long) Math.min(8, Runtime.getRuntime().availableProcessors()));
+              "polarj_parallel_degree",
+              BOTH,
+              VariableTypes.integer(1, 64),
+              (long) Math.min(8, Runtime.getRuntime().availableProcessors()))
+          .hintable();
 
   /**
    * The time of every table without an AS OF clause, or empty for the present. SET adds the offset
@@ -33,6 +34,7 @@ public final class QueryVariables {
               BOTH,
               VariableTypes.oneOf(List.of(BatchMode.values())),
               BatchMode.ON)
+          .hintable()
           .newName()
           .inPlanKey();
 

@@ -3,6 +3,7 @@ package io.polarj.sql.parse.ast;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.metadata.variable.SystemVariable;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The part of a statement's optimizer hints that is not stored in its {@link TableHints}.
@@ -12,17 +13,31 @@ import java.util.List;
  * @param settings the valid SET_VAR hints, whose values are still to be checked
  * @param maxExecutionMillis the value of MAX_EXECUTION_TIME, or 0
  * @param rewrites false with NO_REWRITES
+ * @param ruleTables by identity, the modifiers that a statement rule gives to table references in
+ *     place of their own. A rule cannot change the tree, which sessions share.
  */
 public record StatementHints(
     List<Warning> warnings,
     List<IndexNames> indexHints,
     List<Setting> settings,
     long maxExecutionMillis,
-    boolean rewrites) {
+    boolean rewrites,
+    Map<TableReference, TableModifiers> ruleTables) {
   public static final StatementHints NONE =
-      new StatementHints(List.of(), List.of(), List.of(), 0, true);
+      new StatementHints(List.of(), List.of(), List.of(), 0, true, Map.of());
 
-  public record Setting(SystemVariable<?> variable, Object value) {}
+  /** The hints of a query, a DML statement or their EXPLAIN. */
+  public static StatementHints of(Statement statement) {
+    return switch (statement) {
+      case Statement.Query query -> query.hints();
+      case Statement.Dml dml -> dml.hints();
+      case Statement.Explain explain -> of(explain.statement());
+      default -> NONE;
+    };
+  }
+
+  /** A setting that is {@code onlyForPlanning} costs an execution nothing. */
+  public record Setting(SystemVariable<?> variable, Object value, boolean onlyForPlanning) {}
 
   public record Warning(ErrorCode error, List<String> arguments) {}
 

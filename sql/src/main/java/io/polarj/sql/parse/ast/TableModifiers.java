@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param asOf the expression of AS OF TIMESTAMP on the reference or on a view that contains it
  * @param lock the mode of the locking clause
  * @param programLock the lock that the enclosing stored program needs: see {@link ProgramTables}
+ * @param offset where the reference begins in the text of its statement or view, or -1
  */
 @NullMarked
 public record TableModifiers(
@@ -27,13 +28,14 @@ public record TableModifiers(
     List<AccessHint> accessHints,
     TableHints hints,
     @Nullable ReadMode lock,
-    LockMode programLock) {
+    LockMode programLock,
+    int offset) {
   public static final TableModifiers NONE =
       new TableModifiers(
-          List.of(), null, List.of(), List.of(), TableHints.NONE, null, LockMode.NONE);
+          List.of(), null, List.of(), List.of(), TableHints.NONE, null, LockMode.NONE, -1);
 
   /** No modifiers yet. The parser adds to the lists of partitions and index hints. */
-  static TableModifiers forParser() {
+  static TableModifiers forParser(int offset) {
     return new TableModifiers(
         new ArrayList<>(0),
         null,
@@ -41,28 +43,38 @@ public record TableModifiers(
         List.of(),
         TableHints.NONE,
         null,
-        LockMode.NONE);
+        LockMode.NONE,
+        offset);
   }
 
   public TableModifiers withAsOf(@Nullable SqlNode time) {
-    return new TableModifiers(partitions, time, indexHints, accessHints, hints, lock, programLock);
+    return new TableModifiers(
+        partitions, time, indexHints, accessHints, hints, lock, programLock, offset);
   }
 
   public TableModifiers plus(AccessHint hint) {
     List<AccessHint> all = Stream.concat(accessHints.stream(), Stream.of(hint)).toList();
-    return new TableModifiers(partitions, asOf, indexHints, all, hints, lock, programLock);
+    return new TableModifiers(partitions, asOf, indexHints, all, hints, lock, programLock, offset);
   }
 
   public TableModifiers withHints(TableHints joins) {
-    return new TableModifiers(partitions, asOf, indexHints, accessHints, joins, lock, programLock);
+    return new TableModifiers(
+        partitions, asOf, indexHints, accessHints, joins, lock, programLock, offset);
+  }
+
+  /** Without the effects of optimizer hints and STRAIGHT_JOIN. */
+  public TableModifiers unhinted() {
+    return new TableModifiers(
+        partitions, asOf, indexHints, List.of(), TableHints.NONE, lock, programLock, offset);
   }
 
   TableModifiers withLock(ReadMode mode) {
-    return new TableModifiers(partitions, asOf, indexHints, accessHints, hints, mode, programLock);
+    return new TableModifiers(
+        partitions, asOf, indexHints, accessHints, hints, mode, programLock, offset);
   }
 
   TableModifiers withProgramLock(LockMode mode) {
-    return new TableModifiers(partitions, asOf, indexHints, accessHints, hints, lock, mode);
+    return new TableModifiers(partitions, asOf, indexHints, accessHints, hints, lock, mode, offset);
   }
 
   /** Whether an optimizer hint or STRAIGHT_JOIN names the reference. */

@@ -11,10 +11,11 @@ import org.apache.calcite.util.Litmus;
  * identifier. Only the parser and view expansion modify it.
  */
 public final class TableReference extends SqlIdentifier {
-  private TableModifiers modifiers = TableModifiers.forParser();
+  private TableModifiers modifiers;
 
   public TableReference(SqlIdentifier name) {
     super(name.names, name.getParserPosition());
+    modifiers = TableModifiers.forParser(name.getParserPosition().getColumnNum() - 1);
   }
 
   public TableModifiers modifiers() {

@@ -570,6 +570,7 @@ public final class AccessPaths {
         context.ordinal(table),
         def,
         alias,
+        table.modifiers().offset(),
         path.index(),
         path.type(),
         ranges,

@@ -86,7 +86,7 @@ public final class MeasuredStatements {
   }
 
   private StatementDigest digest(String schema) {
-    return node.digests().digest(schema, session.statistics().text(), lexer);
+    return session.statistics().digest(node.digests(), schema, session.statistics().text(), lexer);
   }
 
   private void begin(String sql) {
@@ -125,7 +125,8 @@ public final class MeasuredStatements {
                 millis, client.id(), client.user(), digest.schema(), digest.text(), cost.nanos()),
             cost,
             failed,
-            session.statistics().explain());
+            session.statistics().explain(),
+            digest.hash());
     VariableValues globals = session.services().globals().values();
     if (globals.get(SlowLogVariables.ENABLED)) {
       Instant now = Instant.ofEpochMilli(millis);

@@ -53,7 +53,12 @@ final class DigestCounters {
     private long nanos;
     private long minNanos = Long.MAX_VALUE;
     private long maxNanos;
-    private long lockNanos;
+    private long cpuNanos;
+    private long pageReadNanos;
+    private long rowLockNanos;
+    private long metadataLockNanos;
+    private long commitNanos;
+    private long queueNanos;
     private long rowsAffected;
     private long rowsSent;
     private long rowsExamined;
@@ -67,7 +72,12 @@ final class DigestCounters {
       nanos += cost.nanos();
       minNanos = Math.min(minNanos, cost.nanos());
       maxNanos = Math.max(maxNanos, cost.nanos());
-      lockNanos += cost.lockNanos();
+      cpuNanos += cost.times().cpuNanos();
+      pageReadNanos += cost.times().pageReadNanos();
+      rowLockNanos += cost.times().rowLockNanos();
+      metadataLockNanos += cost.times().metadataLockNanos();
+      commitNanos += cost.times().commitNanos();
+      queueNanos += cost.times().queueNanos();
       rowsAffected += Math.max(0, outcome.rowsAffected());
       rowsSent += cost.rowsSent();
       rowsExamined += cost.rowsExamined();
@@ -84,7 +94,8 @@ final class DigestCounters {
           nanos,
           minNanos,
           maxNanos,
-          lockNanos,
+          new StatementTimes(
+              cpuNanos, pageReadNanos, rowLockNanos, metadataLockNanos, commitNanos, queueNanos),
           rowsAffected,
           rowsSent,
           rowsExamined,

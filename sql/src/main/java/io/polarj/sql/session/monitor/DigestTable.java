@@ -16,7 +16,7 @@ public final class DigestTable {
   private static final Comparator<DigestTotals> BY_TIME =
       Comparator.comparingLong(DigestTotals::totalNanos);
 
-  /** The totals of one digest. */
+  /** The totals of one digest. A node of release 0.6 reports no hash and no times. */
   public record Summary(
       String schema,
       String digest,
@@ -24,9 +24,11 @@ public final class DigestTable {
       long errors,
       long totalNanos,
       long maxNanos,
-      long rowsExamined) {}
+      long rowsExamined,
+      String hash,
+      StatementTimes times) {}
 
-  private record Text(String schema, String sql) {}
+  private record Text(String schema, String sql, boolean ansiQuotes, boolean noBackslashEscapes) {}
 
   private final Map<Text, StatementDigest> digests = new ConcurrentHashMap<>();
   private final Map<StatementDigest, DigestCounters> totals = new ConcurrentHashMap<>();
@@ -36,7 +38,7 @@ public final class DigestTable {
     if (sql.length() > MAX_CACHED_LENGTH) {
       return StatementDigest.of(schema, sql, options);
     }
-    Text text = new Text(schema, sql);
+    Text text = new Text(schema, sql, options.ansiQuotes(), options.noBackslashEscapes());
     StatementDigest digest = digests.get(text);
     if (digest == null) {
       digest = StatementDigest.of(schema, sql, options);
@@ -93,6 +95,8 @@ public final class DigestTable {
         entry.errors(),
         entry.totalNanos(),
         entry.maxNanos(),
-        entry.rowsExamined());
+        entry.rowsExamined(),
+        entry.digest().hash(),
+        entry.times());
   }
 }

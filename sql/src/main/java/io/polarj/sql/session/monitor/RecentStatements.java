@@ -20,12 +20,14 @@ public final class RecentStatements {
   public record Execution(
       long endMillis, long connection, String user, String schema, String digest, long nanos) {}
 
+  /** {@code hash} is that of the digest, and null from a node of release 0.6. */
   public record SlowQuery(
       long sequence,
       Execution execution,
       SessionStatistics.Cost cost,
       boolean failed,
-      String plan) {}
+      String plan,
+      String hash) {}
 
   public record Ddl(long sequence, Execution execution) {}
 
@@ -37,13 +39,13 @@ public final class RecentStatements {
   private long sequence;
 
   public synchronized void addSlowQuery(
-      Execution execution, SessionStatistics.Cost cost, boolean failed, String plan) {
+      Execution execution, SessionStatistics.Cost cost, boolean failed, String plan, String hash) {
     if (slowQueries.size() == MAX_SLOW_QUERIES) {
       slowQueries.removeFirst();
     }
     String kept =
         plan.length() > MAX_PLAN_LENGTH ? plan.substring(0, MAX_PLAN_LENGTH) + " ..." : plan;
-    slowQueries.add(new SlowQuery(++sequence, execution, cost, failed, kept));
+    slowQueries.add(new SlowQuery(++sequence, execution, cost, failed, kept, hash));
   }
 
   public synchronized void addDdl(Execution execution) {

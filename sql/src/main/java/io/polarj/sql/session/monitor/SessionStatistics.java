@@ -2,10 +2,13 @@ package io.polarj.sql.session.monitor;
 
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.context.StatusCounts;
+import io.polarj.sql.lex.LexerOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,11 +17,18 @@ import java.util.stream.Stream;
  * connection's thread, except for {@link #counters}, {@link #running} and {@link #internal}.
  */
 public final class SessionStatistics implements StatusCounts {
-  /** What one statement took, including the statements that it ran. */
-  public record Cost(long nanos, long lockNanos, long rowsSent, long rowsExamined) {}
+  /**
+   * What one statement took, including the statements that it ran.
+   *
+   * @param lockNanos the wait for row locks
+   * @param times null in the report of a node of release 0.6
+   */
+  public record Cost(
+      long nanos, long lockNanos, long rowsSent, long rowsExamined, StatementTimes times) {}
 
   private final Counters counters = new Counters();
   private final AtomicBoolean running = new AtomicBoolean();
+  private final StatementTimer timer = new StatementTimer();
   private Counters atReset = new Counters();
   private final List<PreparedSource> preparedStatements = new CopyOnWriteArrayList<>();
   private volatile boolean internal;
@@ -26,8 +36,9 @@ public final class SessionStatistics implements StatusCounts {
   private int compressionLevel;
   private String text;
   private Explainable plan;
+  private String digestedText;
+  private StatementDigest lastDigest;
   private long startNanos;
-  private long lockNanos;
   private long sentBefore;
   private long examinedBefore;
   private long tableScansBefore;
@@ -71,20 +82,25 @@ public final class SessionStatistics implements StatusCounts {
     return compressionLevel;
   }
 
-  public void addLockWait(long nanos) {
-    lockNanos += nanos;
+  public StatementTimer timer() {
+    return timer;
+  }
+
+  @Override
+  public <T> T runAsWorker(Supplier<T> part) {
+    return timer.runAsWorker(part);
   }
 
   public void begin(String sql) {
     increment(StatusCounter.QUESTIONS);
     running.setOpaque(true);
     text = sql;
-    lockNanos = 0;
     sentBefore = counters.get(StatusCounter.POLARJ_ROWS_SENT);
     examinedBefore = counters.get(StatusCounter.POLARJ_ROWS_EXAMINED);
     tableScansBefore = counters.get(StatusCounter.POLARJ_TABLE_SCANS);
     slowBefore = counters.get(StatusCounter.SLOW_QUERIES);
     startNanos = System.nanoTime();
+    timer.begin(startNanos);
   }
 
   /** Whether the latest statement has read a table without an index. */
@@ -104,6 +120,15 @@ public final class SessionStatistics implements StatusCounts {
     }
   }
 
+  /** The digest of a statement's text. The rules and the totals share one scan of a long text. */
+  public StatementDigest digest(DigestTable table, String schema, String sql, LexerOptions lexer) {
+    if (!sql.equals(digestedText) || !Objects.equals(schema, lastDigest.schema())) {
+      lastDigest = table.digest(schema, sql, lexer);
+      digestedText = sql;
+    }
+    return lastDigest;
+  }
+
   public void runs(Explainable statementPlan) {
     plan = statementPlan;
   }
@@ -113,9 +138,10 @@ public final class SessionStatistics implements StatusCounts {
     return plan == null ? "" : plan.explain();
   }
 
-  /** Drops the plan, which an idle session would otherwise keep on the heap. */
+  /** Drops the plan and the text, which an idle session would otherwise keep on the heap. */
   public void forgetPlan() {
     plan = null;
+    digestedText = null;
   }
 
   /** Whether the latest statement was a successful request of another cluster. */
@@ -130,12 +156,15 @@ public final class SessionStatistics implements StatusCounts {
 
   public Cost end(DigestTable table, StatementDigest digest, StatementOutcome outcome) {
     boolean failed = outcome.failed();
+    long now = System.nanoTime();
+    StatementTimes times = timer.end(now);
     Cost cost =
         new Cost(
-            System.nanoTime() - startNanos,
-            lockNanos,
+            now - startNanos,
+            times.rowLockNanos(),
             counters.get(StatusCounter.POLARJ_ROWS_SENT) - sentBefore,
-            counters.get(StatusCounter.POLARJ_ROWS_EXAMINED) - examinedBefore);
+            counters.get(StatusCounter.POLARJ_ROWS_EXAMINED) - examinedBefore,
+            times);
     text = null;
     running.setOpaque(false);
     increment(digest.command());

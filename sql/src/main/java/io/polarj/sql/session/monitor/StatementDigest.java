@@ -1,48 +1,50 @@
 package io.polarj.sql.session.monitor;
 
+import io.polarj.platform.Hashes;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.error.SqlException;
-import io.polarj.sql.lex.Keywords;
-import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
-import io.polarj.sql.lex.TokenKind;
+import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.lex.UnterminatedException;
 import io.polarj.sql.metadata.account.Passwords;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Objects;
 
 /**
  * A statement without any literal, comment or password. The plan cache's key cannot serve as one:
- * it keeps the literals that shape a plan.
+ * it keeps the literals that shape a plan. Digests are equal if their schemas and hashes are.
+ *
+ * @param text ends after 1,024 characters
+ * @param hash the SHA-256 of all tokens, in hexadecimal. Null in a cut {@link #abridged} digest.
  */
-public record StatementDigest(String schema, String text, StatusCounter command) {
+public record StatementDigest(String schema, String text, String hash, StatusCounter command) {
   /** The words of a statement that does not parse may be the content of a misquoted string. */
-  static final StatementDigest SYNTAX_ERROR =
-      new StatementDigest(null, "(syntax error)", StatusCounter.COM_OTHER);
+  public static final StatementDigest SYNTAX_ERROR =
+      ofText(null, "(syntax error)", StatusCounter.COM_OTHER);
 
   private static final int MAX_LENGTH = 1024;
-  private static final int MAX_TOKENS = 2048;
-  private static final Pattern VALUE_LIST =
-      Pattern.compile("\\((?:\\?|NULL)(?:, (?:\\?|NULL))*+\\)");
-  private static final Pattern REPEATED_LISTS = Pattern.compile("(\\(\\.{3}\\))(?:, \\1)++");
-  private static final Pattern SIGN = Pattern.compile("[-+](?<=\\(.|[,=<>] .) (?=\\?)");
+  private static final int ABRIDGED_TOKENS = 4096;
 
   public static StatementDigest of(String schema, String sql, LexerOptions options) {
-    try {
-      return scan(schema, sql, new Lexer(sql, options));
-    } catch (UnterminatedException | SqlException _) {
-      return SYNTAX_ERROR;
-    }
+    return scan(schema, sql, options, Integer.MAX_VALUE);
   }
 
-  /** Without the sql_mode, a backslash leaves it open where a string ends. */
+  /** Like {@link #of}, but reads only the beginning of a long statement. */
+  public static StatementDigest abridged(String sql, LexerOptions options) {
+    return scan(null, sql, options, ABRIDGED_TOKENS);
+  }
+
+  /** An abridged digest. Without the sql_mode, a backslash leaves it open where a string ends. */
   public static StatementDigest inUnknownMode(String sql) {
     String unambiguous = sql.contains("\\") ? sql.replaceFirst("(?s)['\"].*", " ?") : sql;
-    return of(null, unambiguous, LexerOptions.CLIENT);
+    return abridged(unambiguous, LexerOptions.CLIENT);
+  }
+
+  private static StatementDigest ofText(String schema, String text, StatusCounter command) {
+    return new StatementDigest(schema, text, hash(text), command);
   }
 
   /** Whether this is a request that one cluster sends to another. */
@@ -57,65 +59,42 @@ public record StatementDigest(String schema, String text, StatusCounter command)
         : command.name().substring("COM_".length()).replace("_DB", "_DATABASE").replace('_', ' ');
   }
 
-  private static StatementDigest scan(String schema, String sql, Lexer lexer) {
-    StringBuilder text = new StringBuilder();
-    List<String> words = new ArrayList<>();
-    int depth = 0;
-    int previousEnd = 0;
-    for (int tokens = 0; lexer.advance() != TokenKind.END; tokens++) {
-      // A long INSERT is cut between two rows, if possible.
-      if (tokens > MAX_TOKENS * (depth == 0 ? 1 : 2)) {
-        text.append(" ...");
-        break;
-      }
-      String token = spelling(sql, lexer);
-      if (lexer.kind() == TokenKind.WORD && (depth == 0 || words.isEmpty())) {
-        words.add(token.toUpperCase(Locale.ROOT));
-      }
-      if (token.equals("(")) {
-        depth++;
-      } else if (token.equals(")")) {
-        depth--;
-      }
-      text.append(needsSpace(text, token, lexer.start() == previousEnd) ? " " : "").append(token);
-      previousEnd = lexer.end();
+  private static StatementDigest scan(
+      String schema, String sql, LexerOptions options, int maxTokens) {
+    NormalizedText normalized;
+    try {
+      normalized = new NormalizedText(sql, options, maxTokens);
+    } catch (UnterminatedException | SqlException _) {
+      return SYNTAX_ERROR;
     }
-    String folded = SIGN.matcher(text.toString()).replaceAll("");
-    if (folded.indexOf('(') >= 0) {
-      folded =
-          REPEATED_LISTS.matcher(VALUE_LIST.matcher(folded).replaceAll("(...)")).replaceAll("$1");
-    }
-    folded = Passwords.redact(folded);
+    String whole = normalized.text();
+    String redacted = Passwords.redact(whole);
+    // A query or DML statement has no unquoted password, but may have a column of that name.
+    String hashed = StatementKind.of(sql, options).planned() ? whole : redacted;
     return new StatementDigest(
         schema,
-        folded.length() > MAX_LENGTH ? folded.substring(0, MAX_LENGTH) + " ..." : folded,
-        CommandCounters.of(words));
+        redacted.length() > MAX_LENGTH ? redacted.substring(0, MAX_LENGTH) + " ..." : redacted,
+        normalized.complete() ? hash(hashed) : null,
+        CommandCounters.of(normalized.outerWords()));
   }
 
-  private static String spelling(String sql, Lexer lexer) {
-    return switch (lexer.kind()) {
-      case STRING, INTEGER, DECIMAL, DOUBLE, BYTES, PARAMETER -> "?";
-      case WORD, QUOTED_IDENTIFIER, USER_VARIABLE, SYSTEM_VARIABLE, OPERATOR, END -> {
-        String written =
-            sql.substring(lexer.start(), Math.min(lexer.end(), lexer.start() + MAX_LENGTH));
-        String upper = written.toUpperCase(Locale.ROOT);
-        if (upper.equals("TRUE") || upper.equals("FALSE")) {
-          yield "?";
-        }
-        yield Keywords.reserved(upper) ? upper : written;
-      }
-    };
+  /** The text keeps the client's choice of a space before a parenthesis, and the hash does not. */
+  private static String hash(String text) {
+    return HexFormat.of()
+        .formatHex(
+            Hashes.sha256().digest(text.replace(" (", "(").getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static boolean needsSpace(StringBuilder text, String token, boolean adjacent) {
-    char last = text.isEmpty() ? '(' : text.charAt(text.length() - 1);
-    return last != '('
-        && last != '.'
-        && switch (token) {
-          case ",", ")", ".", ";" -> false;
-          case "(" -> !adjacent || !Character.isLetterOrDigit(last);
-          default -> true;
-        };
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof StatementDigest that
+        && Objects.equals(hash, that.hash)
+        && Objects.equals(schema, that.schema);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hashCode(hash) * 31 + Objects.hashCode(schema);
   }
 
   /**
@@ -127,7 +106,7 @@ public record StatementDigest(String schema, String text, StatusCounter command)
     }
     return switch (command) {
       case COM_CREATE_USER, COM_ALTER_USER, COM_GRANT ->
-          new StatementDigest(
+          ofText(
               schema,
               command.name().substring("COM_".length()).replace('_', ' ') + " <secret>",
               command);
@@ -139,7 +118,7 @@ public record StatementDigest(String schema, String text, StatusCounter command)
   public StatementDigest withoutNames() {
     return equals(SYNTAX_ERROR) || hasPassword()
         ? this
-        : new StatementDigest(schema, text.split(" ", 2)[0] + " <secret>", command);
+        : ofText(schema, text.split(" ", 2)[0] + " <secret>", command);
   }
 
   boolean hasPassword() {

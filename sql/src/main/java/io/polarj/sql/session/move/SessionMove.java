@@ -99,6 +99,17 @@ public final class SessionMove {
     return undoesStatement();
   }
 
+  /**
+   * Like {@link #endsWait}, for a statement that waits for its turn to begin. It leaves as soon as
+   * its session could, or else the drain would last until the whole queue has run.
+   */
+  public boolean endsQueueing() {
+    DrainPhase seen = phase;
+    Mobility mobility = state.mobility();
+    waitEnded |= mobility.lossless() && (seen.dismisses(mobility) || seen.parks(mobility));
+    return undoesStatement();
+  }
+
   /** Whether {@link #endsWait} is the reason for the statement's interruption. */
   public boolean undoesStatement() {
     return waitEnded && state.mobility().lossless();

@@ -3,10 +3,12 @@ package io.polarj.sql.session.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.sql.context.StatusCounter;
+import io.polarj.sql.lex.Digest;
 import io.polarj.sql.lex.LexerOptions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,16 +50,57 @@ class StatementDigestTest {
   }
 
   @Test
+  void hashCoversAllTokensButNoValue() {
+    String columns = "SELECT a" + ", a".repeat(5000);
+    assertThat(digest(columns + " FROM t")).isNotEqualTo(digest(columns + " FROM u"));
+    assertThat(digest("UPDATE t SET password = 1 WHERE a = 1"))
+        .isNotEqualTo(digest("UPDATE t SET password = 1 WHERE b = 1"));
+    assertThat(digest("SELECT a - 1")).isNotEqualTo(digest("SELECT a + 1"));
+    assertThat(digest("SET PASSWORD = one")).isEqualTo(digest("SET PASSWORD = two"));
+    assertThat(digest("INSERT t VALUES (1, NOW())" + ", (-2, NOW())".repeat(5000)))
+        .isEqualTo(digest("insert t values(?, NOW());"));
+    assertThat(digest("SELECT a IN (1" + ", -2".repeat(5000) + ")"))
+        .isEqualTo(digest("SELECT a IN(NULL)"));
+  }
+
+  /** Stored rules have the hash. */
+  @Test
+  void hashIsTheRecordedOne() {
+    assertThat(digest("select a, Count(*) from `t` where b in (1, -2) and c = - 3 limit 4;").hash())
+        .isEqualTo("d703393849cc27e42a54884ea3bf6998ff9f7551932a3002f23a1a05c6e9a4b7");
+  }
+
+  /** Rules match a text statement by its key in the plan cache. */
+  @Test
+  void keyOfThePlanCacheHasTheDigestOfItsStatement() {
+    List<String> tokens =
+        List.of(
+            ("- - + * = ( ( ) ) , , 1 2.5 1e3 'a' x'41' TRUE NULL a t.b `c` @v AND OR NOT BETWEEN"
+                    + " LIKE IN WHERE ON THEN ELSE WHEN INTERVAL SELECT FROM LIMIT VALUES DATE")
+                .split(" "));
+    Random random = new Random(1);
+    for (int i = 0; i < 20_000; i++) {
+      StringBuilder sql = new StringBuilder("DELETE FROM t WHERE");
+      random
+          .ints(1 + random.nextInt(8), 0, tokens.size())
+          .forEach(token -> sql.append(' ').append(tokens.get(token)));
+      assertThat(digest(Digest.of(sql.toString(), LexerOptions.DEFAULT).text()))
+          .as("%s", sql)
+          .isEqualTo(digest(sql.toString()));
+    }
+  }
+
+  @Test
   void fullTableKeepsTheExpensiveDigests() {
     DigestTable table = new DigestTable();
     table.record(
         digest("SELECT expensive"),
-        new SessionStatistics.Cost(1000, 0, 0, 0),
+        new SessionStatistics.Cost(1000, 0, 0, 0, StatementTimes.NONE),
         new StatementOutcome(false, 0, 0, 0));
     for (int i = 0; i < 2 * DigestTable.MAX_DIGESTS; i++) {
       table.record(
           digest("SELECT c" + i),
-          new SessionStatistics.Cost(1, 0, 0, 0),
+          new SessionStatistics.Cost(1, 0, 0, 0, StatementTimes.NONE),
           new StatementOutcome(false, 0, 0, 0));
     }
     assertThat(table.top(Integer.MAX_VALUE)).hasSizeLessThanOrEqualTo(DigestTable.MAX_DIGESTS);
@@ -77,7 +120,7 @@ class StatementDigestTest {
               "h",
               sql,
               digest(sql),
-              new SessionStatistics.Cost(1, 0, 0, 0)));
+              new SessionStatistics.Cost(1, 0, 0, 0, StatementTimes.NONE)));
     }
     assertThat(directory.resolve("slow")).content().containsOnlyOnce("DO").contains("DO 3");
     assertThat(directory.resolve("slow.1")).content().containsOnlyOnce("DO").contains("DO 2");
