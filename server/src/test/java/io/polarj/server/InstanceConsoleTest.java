@@ -70,6 +70,7 @@ final class InstanceConsoleTest {
             data, cluster, settings, Networks.separate(cluster, settings), UnaryOperator.identity())
         .routes().keySet().stream()
             .filter(route -> route.startsWith(method + " /v1/") && !route.endsWith("/instances"))
+            .filter(route -> !route.endsWith("/rules/plan")) // It needs a digest.
             .map(route -> route.substring(method.length() + 1))
             .toList();
   }

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A database node's statistics at one moment. It contains no literals and no row data. Earlier
- * releases refuse unknown fields, so a new figure goes into {@code status}.
+ * A database node's statistics at one moment. It contains no literals and no row data. A node of
+ * the previous release omits new fields, and its console ignores them.
  *
  * @param clockMillis the node's monotonic clock, for rates between two snapshots
  * @param status the numeric values of SHOW GLOBAL STATUS, and the {@link Resources}
