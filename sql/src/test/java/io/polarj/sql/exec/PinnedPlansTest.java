@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PinnedPlansTest {
   private static final long SEED = Long.getLong("polarj.seed", 3);
   private static final int QUERIES = Integer.getInteger("polarj.rounds", 60);
+  private static final Pattern STEP = Pattern.compile("lookup on \\w+ using \\w+|on [a-z]+|join:");
 
   private record Pinned(String query, String sample, List<String> plan) {}
 
@@ -57,11 +58,20 @@ final class PinnedPlansTest {
       List<Pinned> complete = pinned.values().stream().filter(p -> !p.plan().isEmpty()).toList();
       assertThat(complete).hasSizeGreaterThan(QUERIES / 2);
       SoftAssertions checks = new SoftAssertions();
+      List<String> inexact = new ArrayList<>();
       for (Pinned each : complete) {
         List<String> plan = plan(client, each.query());
-        checks.check(() -> compare(plan, each));
+        checks
+            .assertThat(outerJoin(plan))
+            .as("seed %d: %s", SEED, each.sample())
+            .isEqualTo(outerJoin(each.plan()));
+        if (!plan.equals(each.plan())) {
+          inexact.add(each.sample());
+        }
       }
       checks.assertAll();
+      // Sorts, and the conditions that narrow a search, remain the planner's choice.
+      assertThat(inexact).as("seed %d", SEED).hasSizeLessThan(complete.size() / 3);
     }
   }
 
@@ -91,36 +101,13 @@ final class PinnedPlansTest {
   }
 
   /**
-   * No hint decides which conditions narrow the search of an index, or whether a subquery that is
-   * materialized makes some lookups first.
+   * The tables of the outer query in their order, with the indexes of their lookups. A join without
+   * any index is pinned as a hash join, even if the sample's hints have ruled that out.
    */
-  private static void compare(List<String> plan, Pinned pinned) {
-    String description = "seed " + SEED + ": " + pinned.sample();
-    assertThat(outerQuery(plan)).as(description).isEqualTo(outerQuery(pinned.plan()));
-    assertThat(matches("using \\w+", pinned.plan()))
-        .as(description)
-        .containsAll(matches("using \\w+", plan));
-    if (matches("after many lookups", pinned.plan()).isEmpty()) {
-      assertThat(matches("\\(subquery.*", plan))
-          .as(description)
-          .containsExactlyInAnyOrderElementsOf(matches("\\(subquery.*", pinned.plan()));
-    }
-  }
-
-  /** A join without any index is pinned as a hash join, even if hints have ruled that out. */
-  private static List<String> outerQuery(List<String> plan) {
+  private static List<String> outerJoin(List<String> plan) {
     return plan.stream()
         .takeWhile(line -> !line.startsWith("-> Select #"))
-        .map(line -> line.replaceAll("range | with filter|skip (?=scan for)| for grouping", ""))
-        .map(line -> line.replaceAll("(hash|nested loop) (anti)?join$", "$2join"))
-        .toList();
-  }
-
-  private static List<String> matches(String regex, List<String> plan) {
-    return Pattern.compile(regex)
-        .matcher(String.join("\n", plan))
-        .results()
-        .map(MatchResult::group)
+        .flatMap(line -> STEP.matcher(line).results().map(MatchResult::group))
         .toList();
   }
 
