@@ -43,9 +43,9 @@ public final class RuleHints {
 
   /** The statement must be a query, a DML statement or their EXPLAIN. It remains unchanged. */
   public static Statement add(Statement statement, String hints) {
-    Map<TableReference, TableReference> copies = new IdentityHashMap<>();
+    IdentityHashMap<TableReference, TableReference> copies = new IdentityHashMap<>();
     StatementHints rule = resolve(statement, hints, copies);
-    Map<TableReference, TableModifiers> tables = new IdentityHashMap<>();
+    IdentityHashMap<TableReference, TableModifiers> tables = new IdentityHashMap<>();
     if (copies.values().stream().anyMatch(copy -> copy.modifiers().hinted())) {
       copies.forEach((written, copy) -> tables.put(written, copy.modifiers()));
     }
@@ -68,7 +68,7 @@ public final class RuleHints {
             rule.maxExecutionMillis(),
             rule.rewrites(),
             Map.of());
-    return merged(statement, rest, Map.of());
+    return merged(statement, rest, new IdentityHashMap<>());
   }
 
   /**
@@ -128,7 +128,7 @@ public final class RuleHints {
   }
 
   private static StatementHints resolve(
-      Statement statement, String hints, Map<TableReference, TableReference> copies) {
+      Statement statement, String hints, IdentityHashMap<TableReference, TableReference> copies) {
     return HintResolver.resolveComment(
         comment(hints),
         root(statement),
@@ -151,7 +151,9 @@ public final class RuleHints {
   }
 
   private static Statement merged(
-      Statement statement, StatementHints rule, Map<TableReference, TableModifiers> tables) {
+      Statement statement,
+      StatementHints rule,
+      IdentityHashMap<TableReference, TableModifiers> tables) {
     StatementHints own = StatementHints.of(statement);
     return with(
         statement,
