@@ -163,6 +163,23 @@ final class JoinSearchTest {
     assertThat(work.rows()).isLessThan(300);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT rider, SUM(fare) fare FROM trip GROUP BY rider",
+        "SELECT rider, SUM(fare) OVER (PARTITION BY rider ORDER BY id) fare FROM trip"
+      })
+  void viewThatIsUsedTwiceIsLookedUp(String view) {
+    String query =
+        "WITH v AS ("
+            + view
+            + ") SELECT %s SUM(a.fare), SUM(b.fare) FROM rider r LEFT JOIN v a ON a.rider = r.id"
+            + " LEFT JOIN v b ON b.rider = r.id + 1 WHERE club = 7";
+    Work work = Work.of(db, query.formatted(""));
+    assertThat(work.answer()).isEqualTo(db.query(query.formatted("/*+ NO_REWRITES() */")));
+    assertThat(work.rows()).isLessThan(3000);
+  }
+
   @Test
   void lastPartsOfALongReportRunOnBatches() {
     String part =

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.join;
 
+import io.polarj.sql.bind.rel.SharedRows;
 import io.polarj.sql.bind.rel.WindowRel;
 import io.polarj.sql.expr.aggregate.Aggregates;
 import io.polarj.sql.plan.access.LevelPlanner;
@@ -80,6 +81,7 @@ record NestedPlan(Planned planned, int variable) {
               && Subtree.joinsTables(groups.getInput())
               && groups.getAggCallList().stream()
                   .noneMatch(call -> Aggregates.roundsByOrder(call, groups.getInput()));
+      case SharedRows shared -> shared.repeatable() && combinesTables(shared.getInput());
       case WindowRel window ->
           Subtree.joinsTables(window.getInput())
               && window.calls().stream()
