@@ -69,6 +69,10 @@ record RuleRoutes(WatchedInstance instance) {
                   RuleRequests.Plan.class)
               .map(RuleRequests.Plan::hints);
       if (hints.isPresent()) {
+        String refusal = hints.get().refusal();
+        if (refusal != null) {
+          throw new RefusedException(CtrlStatus.INVALID, refusal);
+        }
         return Answer.json(
             200,
             Map.of(

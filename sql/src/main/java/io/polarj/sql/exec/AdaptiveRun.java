@@ -152,6 +152,7 @@ final class AdaptiveRun {
         Execution next = execution.successor(parameters, ordinals);
         if (other.basis().estimates().assumptionsHold(next)) {
           lostWork += Math.max(1, work);
+          expected.abandoned().set(true);
           throw new Restart(new Attempt(other, next, counted));
         }
       }

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /** Plans of all sessions. Thread-safe. */
 final class PlanCache {
@@ -83,10 +84,10 @@ final class PlanCache {
     plans.put(key, new Entry(plan, subject, numbers.incrementAndGet()));
   }
 
-  /** The newest plan of a digest. One that was made for unusual values is the last resort. */
-  Optional<Entry> newest(String schema, String digest) {
+  /** The newest selected plan. One that was made for unusual values is the last resort. */
+  Optional<Entry> newest(Predicate<PlanSubject> selected) {
     return plans.asMap().entrySet().stream()
-        .filter(cached -> cached.getValue().subject().matches(schema, digest))
+        .filter(cached -> selected.test(cached.getValue().subject()))
         .max(
             Comparator.comparing(
                     (Map.Entry<PlanKey, Entry> cached) -> cached.getKey().sizeClasses().isEmpty())

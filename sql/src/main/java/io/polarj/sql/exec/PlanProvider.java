@@ -28,6 +28,7 @@ import io.polarj.sql.value.type.ParameterType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Binds and plans statements, and owns the plan cache. Thread-safe. */
@@ -135,8 +136,8 @@ final class PlanProvider {
     return plan;
   }
 
-  Optional<PlanCache.Entry> newestCached(String schema, String digest) {
-    return cache.newest(schema, digest);
+  Optional<PlanCache.Entry> newestCached(Predicate<PlanSubject> selected) {
+    return cache.newest(selected);
   }
 
   /** Plans a statement with the hints of its rule, which may be empty. */

@@ -74,8 +74,17 @@ public final class StatementRules {
 
   /** The hints of the plan that this node has cached for a digest. A null schema matches any. */
   public Optional<PlanHints.Result> hintsOfCachedPlan(@Nullable String schema, String digest) {
+    // The cache also keeps the plans of earlier rules, which no longer run.
+    List<String> inForce =
+        list().stream()
+            .map(RuleStatus::rule)
+            .filter(rule -> rule.digest().equals(digest))
+            .map(StatementRule::hints)
+            .toList();
     return plans
-        .newestCached(schema, digest)
+        .newestCached(subject ->
+            (subject.hints().isEmpty() || inForce.contains(subject.hints()))
+                && subject.matches(schema, digest))
         .map(cached -> PlanHints.of(cached.plan(), cached.subject().statement()));
   }
 

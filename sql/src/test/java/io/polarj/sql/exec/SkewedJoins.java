@@ -56,13 +56,18 @@ final class SkewedJoins {
   }
 
   static void load(SqlFixture db) {
-    db.run("SET cte_max_recursion_depth = 100000");
+    createTables().forEach(db::run);
+  }
+
+  static List<String> createTables() {
+    List<String> statements = new ArrayList<>(List.of("SET cte_max_recursion_depth = 100000"));
     for (int table = 0; table < ROWS.length; table++) {
       String references =
           IntStream.range(0, ROWS.length)
               .mapToObj(to -> "IF(i %% 2, 1, 1 + i DIV 2 * 7919 %% %d)".formatted(ROWS[to]))
               .collect(joining(", "));
-      db.runAll(
+      Collections.addAll(
+          statements,
           """
           CREATE TABLE s%d (id INT PRIMARY KEY, r0 INT, r1 INT, r2 INT, r3 INT, code INT, grown INT,
             shrunk INT, KEY (r1), KEY (r2), KEY (r3), KEY (code)) STATS_AUTO_RECALC = 0\
@@ -76,6 +81,7 @@ final class SkewedJoins {
           "ANALYZE TABLE s" + table,
           "UPDATE s%d SET grown = IF(id %% 10, 0, id), shrunk = id > 3".formatted(table));
     }
+    return statements;
   }
 
   /**

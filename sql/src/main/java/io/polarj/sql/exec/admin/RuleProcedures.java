@@ -141,6 +141,19 @@ public record RuleProcedures(SqlEngine engine, Session session) {
     if (pinned.hints().isEmpty()) {
       throw SqlError.RULE_INVALID.with("the statement reads no table, so it has no plan to pin");
     }
+    // Only the cached plan has run, so only it knows whether executions have given it up.
+    String refusal =
+        sample == null || pinned.refusal() != null
+            ? pinned.refusal()
+            : engine
+                .rules()
+                .hintsOfCachedPlan(target.schema(), target.digest())
+                .filter(cached -> cached.hints().equals(pinned.hints()))
+                .map(PlanHints.Result::refusal)
+                .orElse(null);
+    if (refusal != null) {
+      throw SqlError.RULE_INVALID.with(refusal);
+    }
     pinned.unpinned().forEach(part -> session.warnings().warn(SqlError.RULE_PINS_PART, part));
     return pinned.hints();
   }

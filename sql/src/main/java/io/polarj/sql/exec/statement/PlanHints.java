@@ -3,6 +3,7 @@ package io.polarj.sql.exec.statement;
 import io.polarj.sql.batch.BatchNode;
 import io.polarj.sql.batch.BatchScan;
 import io.polarj.sql.batch.BatchUnion;
+import io.polarj.sql.batch.BatchedRows;
 import io.polarj.sql.lex.Identifiers;
 import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.metadata.variable.QueryVariables;
@@ -17,13 +18,16 @@ import io.polarj.sql.operator.join.DependentJoinNode;
 import io.polarj.sql.operator.join.HashJoinNode;
 import io.polarj.sql.operator.join.IndexJoinNode;
 import io.polarj.sql.operator.order.SetOperationNode;
+import io.polarj.sql.operator.subquery.AdaptiveRowsNode;
 import io.polarj.sql.operator.subquery.RecursiveNode;
 import io.polarj.sql.parse.HintTarget;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,6 +39,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the hints that reproduce a finished plan: each table's indexes, the order and the methods
@@ -46,8 +51,11 @@ public final class PlanHints {
    * The hints of a plan, which are empty if it reads no stored table.
    *
    * @param unpinned describes the parts of the plan that no hint can express
+   * @param refusal why these hints could cost far more than the plan does, or null
    */
-  public record Result(String hints, List<String> unpinned) {}
+  public record Result(String hints, List<String> unpinned, @Nullable String refusal) {}
+
+  private static final String IN_VIEW = "the tables within a view";
 
   private enum Method {
     HASH_JOIN,
@@ -63,6 +71,8 @@ public final class PlanHints {
   private final Set<List<HintTarget>> orders = new LinkedHashSet<>();
   private final Map<String, String> strategies = new LinkedHashMap<>();
   private final Set<String> unpinned = new LinkedHashSet<>();
+  private final Set<HintTarget> scannedOnBatches = new HashSet<>();
+  private final Set<HintTarget> belowBatchJoins = new HashSet<>();
   private int batchScans;
 
   private PlanHints(Statement statement) {
@@ -78,10 +88,32 @@ public final class PlanHints {
     }
     plan.basis().subQueries().forEach(derived::subQuery);
     if (derived.accesses.isEmpty() && derived.batchScans == 0 && derived.unpinned.isEmpty()) {
-      return new Result("", List.of());
+      return new Result("", List.of(), null);
     }
     String hints = derived.hints(plan.basis().hints().rewrites());
-    return new Result(hints, List.copyOf(derived.unpinned));
+    return new Result(hints, List.copyOf(derived.unpinned), derived.refusal(plan.expectation()));
+  }
+
+  /**
+   * A hint moves its table or join to rows, FORCED moves every table without a hint to batches, and
+   * a join with hints never starts over.
+   */
+  private @Nullable String refusal(@Nullable Expectation expected) {
+    if (batchScans == 0) {
+      return expected != null && expected.abandoned().get()
+          ? "executions have given this plan up for a better one, which a pin would prevent; pin a"
+              + " statement with other hints, such as SET_VAR(polarj_batch_execution = FORCED)"
+          : null;
+    }
+    boolean displaces =
+        unpinned.contains(IN_VIEW)
+            || scannedOnBatches.stream().anyMatch(accesses::containsKey)
+            || Stream.concat(methods.keySet().stream(), orders.stream().flatMap(List::stream))
+                .anyMatch(belowBatchJoins::contains);
+    return displaces
+        ? "hints cannot reproduce how this plan combines rows and batches; pin the statement with"
+            + " polarj_batch_execution FORCED or OFF, or use set_hints"
+        : null;
   }
 
   private void subQuery(SubQueryPlan subQuery) {
@@ -114,11 +146,13 @@ public final class PlanHints {
           switch (node) {
             case ScanNode scan -> read(scan.access());
             case LooseScanNode scan -> read(scan.access());
-            case BatchScan _ -> {
+            case BatchScan scan -> {
+              target(scan.access()).ifPresent(scannedOnBatches::add);
               batchScans++;
               yield List.of();
             }
             case BatchNode batches -> visit(batches.root(), inJoin, true);
+            case BatchedRows rows -> visit(rows.plan(), false, false);
             default -> visitInputs(node, inJoin, inBatches);
           };
       visited.put(node, tables);
@@ -134,6 +168,7 @@ public final class PlanHints {
             && !(node instanceof SetOperationNode
                 || node instanceof RecursiveNode
                 || node instanceof FirstRowsNode
+                || node instanceof AdaptiveRowsNode
                 || node instanceof BatchUnion);
     Set<HintTarget> tables = new LinkedHashSet<>();
     List<HintTarget> last = List.of();
@@ -147,6 +182,7 @@ public final class PlanHints {
     }
     if (joins && inBatches) {
       unpinned.add("the order of a join on batches"); // A join hint asks for rows.
+      belowBatchJoins.addAll(tables);
     } else if (joins) {
       joined(last, node);
       if (!inJoin && tables.size() > 1) {
@@ -168,12 +204,17 @@ public final class PlanHints {
     right.forEach(table -> methods.put(table, agree ? method : Method.AMBIGUOUS));
   }
 
+  /** Empty for a table within a view. */
+  private Optional<HintTarget> target(TableAccess access) {
+    return Optional.ofNullable(targets.get(access.textOffset()))
+        .filter(target ->
+            target.alias().equals(access.alias()) && target.table().equals(access.def().name()));
+  }
+
   private List<HintTarget> read(TableAccess access) {
-    HintTarget target = targets.get(access.textOffset());
-    if (target == null
-        || !target.alias().equals(access.alias())
-        || !target.table().equals(access.def().name())) {
-      unpinned.add("the tables within a view");
+    HintTarget target = target(access).orElse(null);
+    if (target == null) {
+      unpinned.add(IN_VIEW);
       return List.of();
     }
     accesses.computeIfAbsent(target, _ -> new ArrayList<>()).add(access);

@@ -177,16 +177,18 @@ public final class BatchChoice {
     if (mode == BatchMode.OFF) {
       return rows;
     }
-    boolean forced = mode == BatchMode.FORCED;
     double rowCost = context.queryCost().of(rows) + subQueryWork(rel, request, rows, List.of());
-    if (!forced && rowCost < MIN_ROW_COST) {
+    if (mode == BatchMode.ON && rowCost < MIN_ROW_COST) {
       return rows;
     }
     double share = shareRead(rel, request, rows);
     if (share < 1) {
       rowCost = Math.min(rowCost, rows.cost() * share);
     }
-    if ((share < 1 && (forced || rowCost < MIN_ROW_COST)) || !mayReplace(rel, request)) {
+    // A part that stops early is left to its cost, so FORCED keeps on batches whatever ON puts
+    // there.
+    boolean forced = mode == BatchMode.FORCED && share >= 1;
+    if ((!forced && rowCost < MIN_ROW_COST) || !mayReplace(rel, request)) {
       return rows;
     }
     context.values().hasRival();

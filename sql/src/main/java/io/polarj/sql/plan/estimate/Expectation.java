@@ -1,6 +1,7 @@
 package io.polarj.sql.plan.estimate;
 
 import io.polarj.sql.operator.PlanNode;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,6 +9,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param work that of running the operators, on rows or on batches as planned
  * @param planningWork that of making the plan
+ * @param abandoned set once an execution has given the plan up for a better one
  */
 @NullMarked
-public record Expectation(PlanNode root, double work, long planningWork) {}
+public record Expectation(PlanNode root, double work, long planningWork, AtomicBoolean abandoned) {
+  public Expectation(PlanNode root, double work, long planningWork) {
+    this(root, work, planningWork, new AtomicBoolean());
+  }
+}
