@@ -1,5 +1,7 @@
 package io.polarj.sql.greedy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.sun.management.ThreadMXBean;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -96,6 +98,8 @@ final class MeteredSession implements AutoCloseable {
 
   /** Runs a SELECT, and interrupts it after that much time on the session's clock. */
   Outcome measure(String select, Duration limit, Ending ending) {
+    // Only the top-level SELECT takes the hint. Without a deadline, the meter sees no check.
+    assertThat(select).startsWith("SELECT");
     long millis = ending == Ending.DEADLINE ? limit.toMillis() : Integer.MAX_VALUE;
     String sql = select.replaceFirst("SELECT", "SELECT /*+ MAX_EXECUTION_TIME(" + millis + ") */");
     Values values = new Values();
