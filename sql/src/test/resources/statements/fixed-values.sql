@@ -97,3 +97,37 @@ SELECT id FROM t WHERE (SELECT MIN(id) FROM p) = 1 OR id = 2 ORDER BY id;
 = 6
 SELECT id FROM t WHERE id > 0 OR (SELECT id FROM p) = 1 ORDER BY id;
 = error 1242 21000: Subquery returns more than 1 row
+# As a key or in a constant condition, a subquery runs first, unless an earlier constant decides.
+SELECT id FROM t WHERE n > 0 OR (SELECT id FROM p) = 1;
+= error 1242 21000: Subquery returns more than 1 row
+SELECT id FROM t WHERE id > 0 OR id = (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) FROM t WHERE n < 0 AND id = (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) FROM t WHERE n < 0 AND (SELECT id FROM p) = 1;
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) FROM t WHERE n < 0 AND id IN (1, (SELECT id FROM p));
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) FROM t JOIN p USING (id) WHERE n < 0 AND t.id > (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT (SELECT COUNT(*) FROM t WHERE n < 0 AND id = (SELECT id FROM p)) c;
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM t WHERE 1 = 1 OR n = (SELECT id FROM p);
+= c
+= 6
+SELECT COUNT(*) c FROM t WHERE IF(n > 0, 1, (SELECT id FROM p));
+= c
+= 6
+SELECT COUNT(*) c FROM t WHERE n < 0 AND id = (SELECT MAX(id) + '1x' FROM p);
+= c
+= 0
+= warning 1292: Truncated incorrect DOUBLE value: '1x'
+SELECT COUNT(*) FROM p WHERE EXISTS (SELECT 1 FROM t WHERE t.id = p.id AND (n > 0 OR (SELECT id FROM p) = 1));
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM p WHERE id IN (SELECT id FROM t WHERE n > 0 OR (SELECT MAX(id) + '1x' FROM p) = 1);
+= c
+= 6
+= warning 1292: Truncated incorrect DOUBLE value: '1x'
+SELECT COUNT(*) c FROM t WHERE n > 0 OR n = (SELECT id FROM p);
+= c
+= 6

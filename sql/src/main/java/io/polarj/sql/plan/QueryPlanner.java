@@ -77,9 +77,7 @@ public final class QueryPlanner extends LevelPlanner {
       context.forbidBatches();
     }
     context.feedback().query(rel);
-    Planned planned =
-        new QueryPlanner(context, Set.of(), false)
-            .plan(LogicalRewrites.rewrite(rel, context), Request.of(needs));
+    Planned planned = new QueryPlanner(context, Set.of(), false).planWhole(rel, Request.of(needs));
     context.recordCost(context.queryCost().work(planned, context.subQueryPlans()));
     if (context.feedback().isObserved()) {
       double work = context.queryCost().asPlanned(planned, context.subQueryPlans());
@@ -114,9 +112,7 @@ public final class QueryPlanner extends LevelPlanner {
   /** Plans a part of a query by itself, with all its fields and in no requested order. */
   static Planned part(PlanContext context, RelNode rel, Set<Integer> outer) {
     RequiredFields all = RequiredFields.evaluated(ImmutableBitSet.range(width(rel)));
-    Planned planned =
-        new QueryPlanner(context, outer, false)
-            .plan(LogicalRewrites.rewrite(rel, context), Request.of(all));
+    Planned planned = new QueryPlanner(context, outer, false).planWhole(rel, Request.of(all));
     return new Planned(planned.node(), planned.rows(), planned.cost(), false);
   }
 
@@ -139,10 +135,12 @@ public final class QueryPlanner extends LevelPlanner {
             Planned.class,
             () ->
                 new QueryPlanner(context, outer, false)
-                    .plan(
-                        LogicalRewrites.rewrite(
-                            SharedTables.inSubQuery(rel, outer, context), context),
-                        request));
+                    .planWhole(SharedTables.inSubQuery(rel, outer, context), request));
+  }
+
+  private Planned planWhole(RelNode rel, Request request) {
+    RelNode rewritten = LogicalRewrites.rewrite(rel, context());
+    return new ConstantSubQueries(compilation()).before(rewritten, plan(rewritten, request));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.subquery.SubQueryRows;
 import io.polarj.sql.plan.analysis.References;
+import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.analysis.TreeKey;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
@@ -37,6 +38,8 @@ import org.apache.calcite.util.ImmutableBitSet;
 public final class SubQueries implements SubQueryPlanner {
   private record Membership(TreeKey subQuery, Set<Integer> outer, boolean nullAware) {}
 
+  private record Scalar(TreeKey subQuery) {}
+
   private final PlanContext context;
   private final Set<Integer> outer;
 
@@ -55,15 +58,21 @@ public final class SubQueries implements SubQueryPlanner {
   @Override
   public Expr compile(RexSubQuery subQuery, List<Expr> values) {
     return switch (subQuery.getKind()) {
-      case SCALAR_QUERY ->
-          scalars.computeIfAbsent(
-              subQuery, _ -> new ScalarPlanner(context, this, subQuery).compile());
+      case SCALAR_QUERY -> scalars.computeIfAbsent(subQuery, this::scalar);
       case EXISTS -> membership(subQuery, List.of(), false);
       case IN -> in(subQuery, values, true);
       case SOME, ALL ->
           compared(subQuery, values, ((SqlQuantifyOperator) subQuery.getOperator()).comparisonKind);
       default -> throw SqlError.NOT_SUPPORTED_YET.with(subQuery.getKind() + " (subquery)");
     };
+  }
+
+  /** All levels share the result of a subquery that {@link ConstantSubQueries} may run. */
+  private Expr scalar(RexSubQuery subQuery) {
+    Supplier<Expr> plan = () -> new ScalarPlanner(context, this, subQuery).compile();
+    return References.freeVariables(subQuery.rel).isEmpty() && Subtree.hasNoEffects(subQuery.rel)
+        ? context.memo().get(new Scalar(TreeKey.of(subQuery)), Expr.class, plan)
+        : plan.get();
   }
 
   @Override

@@ -33,7 +33,8 @@ class StatementCorpusTest {
       Pattern.compile(
           "alter-in-place|bulk|changes|foreign-keys|full-text|online|prefixes|row-writes|transactions");
 
-  private static final Pattern QUERY_FILES = Pattern.compile("aggregat|group|joins|subquer");
+  private static final Pattern QUERY_FILES =
+      Pattern.compile("aggregat|fixed-values|group|joins|subquer");
 
   /** As in MySQL, the warnings about syntax come with the preparation, which has no answer here. */
   private static final Pattern AT_PREPARATION =
