@@ -22,8 +22,10 @@ import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
@@ -42,7 +44,12 @@ final class SharedTables {
   /** Computed rows have no statistics. */
   private static final double ROWS_PER_KEY = 10;
 
-  private record Whole(RelNode query) {}
+  private record Computed(RelNode query) {}
+
+  /** The plans of a {@link ComputedTable}, by their conditions. */
+  private static final class Selections {
+    final Map<List<RexNode>, Planned> plans = new HashMap<>();
+  }
 
   private record Selection(RelNode table, List<RexNode> conditions, Set<Integer> outer) {}
 
@@ -67,29 +74,39 @@ final class SharedTables {
                 : part);
   }
 
+  /**
+   * References with the same conditions share their rows. Nested tables could multiply the sets of
+   * conditions, so a table gets at most one for each reference, and is read whole for the others.
+   */
   Planned plan(ComputedTable table, Request request) {
-    Planned rows =
-        context
-            .memo()
-            .get(
-                new Whole(table.query()),
-                Planned.class,
-                () -> {
-                  Planned all =
-                      QueryPlanner.subQuery(
-                          context, table.query(), Set.of(), Double.POSITIVE_INFINITY);
-                  context.explain(RexSubQuery.exists(table.query()), null, all);
-                  PlanNode node =
-                      new ComputedRowsNode(
-                          new SharedRowsNode(all.node(), context.newSlot()), all.rows());
-                  return new Planned(node, all.rows(), all.rows(), false);
-                });
-    return matching(rows, null, 0, request.conditions());
+    Map<List<RexNode>, Planned> selections =
+        context.memo().get(new Computed(table.query()), Selections.class, Selections::new).plans;
+    List<RexNode> own =
+        Subtree.hasNoEffects(table.query())
+            ? request.conditions().stream()
+                .filter(each -> passes(each) && !readsOuterRow(each))
+                .toList()
+            : List.of();
+    if (!selections.containsKey(own) && selections.size() >= table.references()) {
+      own = List.of();
+    }
+    Planned rows = selections.computeIfAbsent(own, conditions -> computed(table, conditions));
+    return matching(rows, null, 0, except(request.conditions(), own));
+  }
+
+  private Planned computed(ComputedTable table, List<RexNode> conditions) {
+    RelNode query = Conditions.filter(table.query(), conditions);
+    Planned all = QueryPlanner.subQuery(context, query, Set.of(), Double.POSITIVE_INFINITY);
+    context.explain(RexSubQuery.exists(query), null, all);
+    PlanNode node =
+        new ComputedRowsNode(new SharedRowsNode(all.node(), context.newSlot()), all.rows());
+    return new Planned(node, all.rows(), all.rows(), false);
   }
 
   Planned plan(SharedRows rows, Request request) {
     List<RexNode> conditions = request.conditions();
-    List<RexNode> passing = conditions.stream().filter(each -> passes(each, rows)).toList();
+    List<RexNode> passing =
+        conditions.stream().filter(each -> rows.repeatable() && passes(each)).toList();
     // Rows that depend on an outer query cannot be kept for the whole statement.
     if (!References.freeVariables(rows).isEmpty() || (rows.repeatable() && !context.rewrites())) {
       RelNode own = Conditions.filter(rows.getInput(), passing);
@@ -120,9 +137,8 @@ final class SharedTables {
         rest);
   }
 
-  private boolean passes(RexNode condition, SharedRows rows) {
-    return rows.repeatable()
-        && context.rewrites()
+  private boolean passes(RexNode condition) {
+    return context.rewrites()
         && LogicalRewrites.plain(condition)
         && !StoredCalls.in(condition)
         && !References.direct(condition).isEmpty();

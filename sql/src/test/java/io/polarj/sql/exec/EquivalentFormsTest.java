@@ -7,6 +7,7 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.sql.lex.StatementLimits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -161,6 +162,75 @@ final class EquivalentFormsTest {
     String nested = nest(depth, "SELECT 1 FROM trip t# WHERE t#.id = t^.id AND EXISTS (@)", inner);
     assertThat(rowsRead("SELECT id FROM trip t0 WHERE EXISTS (" + nested + ")"))
         .isLessThan(50L * (depth + 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT rider FROM trip WHERE rider IN (@)",
+        "SELECT rider + 1 FROM trip WHERE rider IN (@)",
+        "SELECT rider FROM trip JOIN rider r ON r.id = rider WHERE rider IN (@)",
+        "SELECT rider FROM trip WHERE rider IN (@) GROUP BY rider, day",
+        "SELECT rider FROM trip WHERE rider IN (@) UNION ALL SELECT 9",
+        "SELECT id FROM trip WHERE id IN (@)"
+      })
+  void uncorrelatedSubQueriesReadAlikeAtEachDepth(String level) {
+    for (int depth : List.of(2, 3, 4, 8)) {
+      String nested = nest(depth, level, "SELECT id FROM rider WHERE club = 7");
+      assertThat(rowsRead("SELECT id FROM trip WHERE rider IN (" + nested + ")"))
+          .as("depth %d", depth)
+          .isLessThan(50L * (depth + 1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-2, -1, 0, 1, 2})
+  void conditionReachesTheIndexThroughAnyNumberOfCopies(int beyondLimit) {
+    int copies = StatementLimits.MAX_COPIES + beyondLimit;
+    String part = "SELECT rider, fare FROM trip";
+    String all = each(copies, "TABLE part", " UNION ALL ");
+    String query =
+        "SELECT (SELECT SUM(fare) FROM parts WHERE rider = 7), (SELECT SUM(fare) FROM parts WHERE rider = 8)";
+    assertThat(rowsRead("WITH part AS (%s), parts AS (%s) %s".formatted(part, all, query), false))
+        .isLessThan(25L * copies);
+    db.runAll("CREATE OR REPLACE VIEW part AS " + part, "CREATE OR REPLACE VIEW parts AS " + all);
+    assertThat(rowsRead(query, false)).isLessThan(25L * copies);
+    assertThat(db.query(query))
+        .isEqualTo(db.query(query.replace("SUM", copies + " * SUM").replace("parts", "trip")));
+  }
+
+  /** The sizes lie on both sides of the limit for copies of an expression. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT v FROM @ WHERE id = 7",
+        "SELECT v FROM @ ORDER BY k LIMIT 1",
+        "SELECT v FROM @ JOIN trip t ON t.rider = d.id WHERE t.id = 7",
+        "SELECT v + v FROM @ WHERE id = 7",
+        "SELECT v + v FROM @ ORDER BY k LIMIT 1",
+        "SELECT w FROM (SELECT id, v + v w FROM @) e WHERE id = 7",
+        "SELECT w FROM (SELECT id, v + v w FROM @) e JOIN trip t ON t.rider = e.id WHERE t.id = 7"
+      })
+  void storedFunctionInAnExpressionOfAnySizeRunsOnlyForTheResult(String query) {
+    db.run(
+        """
+        CREATE FUNCTION IF NOT EXISTS club_of(r INT) RETURNS INT READS SQL DATA
+        RETURN (SELECT club FROM rider WHERE id = r)\
+        """);
+    for (int size : List.of(990, 1010)) {
+      String item = "GREATEST(club_of(id), " + each(size, "#", ",") + ")";
+      assertThat(
+              rowsRead(
+                  query.replace("@", "(SELECT id, -id k, " + item + " v FROM rider) d"), false))
+          .as("size %d", size)
+          .isLessThan(10 + (query.contains("ORDER BY") ? RIDERS : 0));
+    }
+  }
+
+  @Test
+  void planningOfCommonTablesWithDifferentConditionsIsPolynomial() {
+    String level = "SELECT * FROM @ WHERE rider <> # UNION ALL SELECT * FROM @ WHERE rider <> -#";
+    assertAtMostCubic(depth -> chain("SELECT rider, fare fares FROM trip", level, 2 * depth));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.polarj.sql.bind.rel;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -8,28 +9,36 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A common table expression that is bound, planned and computed only once. Its query is not an
- * input, so a walk over the tree does not visit it for each reference. The query reads no outer row
- * and calls no stored function.
+ * A common table expression that is bound only once. Its query is not an input, so a walk over the
+ * tree does not visit it for each reference. The query reads no outer row and calls no stored
+ * function.
  */
 @NullMarked
 public final class ComputedTable extends AbstractRelNode {
   private final RelNode query;
   private final ImmutableBitSet unrounded;
+  private final AtomicInteger references;
 
   public ComputedTable(RelNode query) {
-    this(query, UnroundedValues.fields(query));
+    this(query, UnroundedValues.fields(query), new AtomicInteger());
   }
 
-  private ComputedTable(RelNode query, ImmutableBitSet unrounded) {
+  private ComputedTable(RelNode query, ImmutableBitSet unrounded, AtomicInteger references) {
     super(query.getCluster(), query.getTraitSet());
     this.query = query;
     this.unrounded = unrounded;
+    this.references = references;
+    references.incrementAndGet();
   }
 
   /** Another reference. The planner tells the queries over two references apart by their leaves. */
   public ComputedTable again() {
-    return new ComputedTable(query, unrounded);
+    return new ComputedTable(query, unrounded, references);
+  }
+
+  /** How many references to the table have been bound. */
+  public int references() {
+    return references.get();
   }
 
   public RelNode query() {

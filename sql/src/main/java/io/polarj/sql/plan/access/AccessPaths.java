@@ -19,6 +19,7 @@ import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.RangeSize;
 import io.polarj.sql.plan.estimate.Restriction;
+import io.polarj.sql.plan.estimate.SubQueryValues;
 import io.polarj.sql.plan.estimate.TableEstimates;
 import io.polarj.sql.plan.range.KeyLayout;
 import io.polarj.sql.plan.range.UnlessImpossible;
@@ -262,14 +263,14 @@ public final class AccessPaths {
           && (locks() || statistics.analyzed())
           && ranges.layout().find(in.column()) != null
           && ranges.canLookUp(in)) {
-        smallest.merge(in.column(), term, (a, b) -> subQueryRows(b) < subQueryRows(a) ? b : a);
+        smallest.merge(in.column(), term, (a, b) -> values(b) < values(a) ? b : a);
       }
     }
     return smallest.values();
   }
 
-  private double subQueryRows(Term term) {
-    return compilation.subQueries().estimate((RexSubQuery) term.origin()).rows();
+  private double values(Term term) {
+    return SubQueryValues.of((RexSubQuery) term.origin(), context, compilation);
   }
 
   /** The plain ranges of an index, and those with lookups for a subquery or with skipping. */

@@ -7,6 +7,7 @@ import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.estimate.RangeSize;
 import io.polarj.sql.plan.estimate.Restriction;
+import io.polarj.sql.plan.estimate.SubQueryValues;
 import io.polarj.sql.plan.estimate.TableEstimates;
 import io.polarj.sql.plan.range.RangePlan;
 import java.util.List;
@@ -91,7 +92,12 @@ final class RangeEstimates {
 
   /** A locking read prefers lookups however many there are. */
   private double subQueryRows(Restriction.InSubQuery in) {
-    return in == null || locks ? 1 : Math.max(1, estimate(in).rows());
+    return in == null || locks ? 1 : Math.max(1, values(in));
+  }
+
+  /** Each distinct value is looked up once. */
+  private double values(Restriction.InSubQuery in) {
+    return SubQueryValues.of((RexSubQuery) in.subQuery().node(), context, compilation);
   }
 
   private Planned estimate(Restriction.InSubQuery in) {

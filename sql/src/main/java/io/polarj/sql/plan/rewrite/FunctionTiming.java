@@ -6,6 +6,7 @@ import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.plan.analysis.Conditions;
 import io.polarj.sql.plan.analysis.References;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -60,7 +61,9 @@ final class FunctionTiming {
   private static RelNode project(Project project, ImmutableBitSet compared) {
     List<RexNode> items = project.getProjects();
     RelNode input = arrange(project.getInput(), fields(select(items, compared)));
-    if (!project.getVariablesSet().isEmpty() || !isMergeable(input)) {
+    if (!project.getVariablesSet().isEmpty()
+        || !isMergeable(input)
+        || copiesLargeItem(items, (Project) input)) {
       return project.copy(project.getTraitSet(), List.of(input));
     }
     Project inner = (Project) input;
@@ -69,6 +72,14 @@ final class FunctionTiming {
         inner.getInput(),
         Substitution.below(inner).apply(items),
         project.getRowType());
+  }
+
+  private static boolean copiesLargeItem(List<RexNode> items, Project inner) {
+    Set<Integer> seen = new HashSet<>();
+    return items.stream()
+        .flatMapToInt(Substitution::reads)
+        .anyMatch(field ->
+            !seen.add(field) && inner.getProjects().get(field).nodeCount() > MAX_MERGED_NODES);
   }
 
   private static RelNode filter(Filter filter, ImmutableBitSet compared) {
@@ -121,6 +132,12 @@ final class FunctionTiming {
     if (!join.getVariablesSet().isEmpty()) {
       return copy;
     }
+    if (!type.generatesNullsOnLeft() && coversCalls(left, onLeft)) {
+      return project(ProjectAboveJoin.merged(copy, 0), compared);
+    }
+    if (!type.generatesNullsOnRight() && coversCalls(right, onRight)) {
+      return project(ProjectAboveJoin.merged(copy, 1), compared);
+    }
     boolean liftsLeft = !type.generatesNullsOnLeft() && isLiftable(left, onLeft);
     boolean liftsRight = !type.generatesNullsOnRight() && isLiftable(right, onRight);
     if (!liftsLeft && !liftsRight) {
@@ -135,6 +152,19 @@ final class FunctionTiming {
         && !StoredCalls.inAny(select(((Project) side).getProjects(), compared));
   }
 
+  /** A select list that was too large to merge with the calls below it. It moves before them. */
+  private static boolean coversCalls(RelNode rel, ImmutableBitSet compared) {
+    if (!(rel instanceof Project list)
+        || !list.getVariablesSet().isEmpty()
+        || callVolatileBuiltIn(list.getProjects())) {
+      return false;
+    }
+    List<RexNode> read = select(list.getProjects(), compared);
+    return read.stream().allMatch(RexInputRef.class::isInstance)
+        && (isLiftable(list.getInput(), fields(read))
+            || coversCalls(list.getInput(), fields(read)));
+  }
+
   /**
    * Sorts and limits the input rows of a select list, with the sort keys appended. MySQL evaluates
    * the whole list first if a key calls a stored function or one like RAND(), or if it sorts the
@@ -142,6 +172,9 @@ final class FunctionTiming {
    */
   private static RelNode sort(Sort sort, RelNode input) {
     List<RelFieldCollation> order = sort.getCollation().getFieldCollations();
+    if (coversCalls(input, ImmutableBitSet.of(sort.getCollation().getKeys()))) {
+      return project(LateSelectList.above(sort, (Project) input), ImmutableBitSet.of());
+    }
     if (!(input instanceof Project list && StoredCalls.inAny(list.getProjects()))) {
       return sort.copy(sort.getTraitSet(), List.of(input));
     }
@@ -177,7 +210,6 @@ final class FunctionTiming {
     return rel instanceof Project project
         && project.getVariablesSet().isEmpty()
         && StoredCalls.inAny(project.getProjects())
-        && project.getProjects().stream().allMatch(item -> item.nodeCount() <= MAX_MERGED_NODES)
         && !callVolatileBuiltIn(project.getProjects());
   }
 

@@ -65,7 +65,8 @@ final class Substitution {
         && list.getProjects().stream().anyMatch(item -> reads(item).count() > 1);
   }
 
-  private static IntStream reads(RexNode node) {
+  /** The field of each reference, with repetitions. */
+  static IntStream reads(RexNode node) {
     return switch (node) {
       case RexInputRef field -> IntStream.of(field.getIndex());
       case RexCall call -> call.getOperands().stream().flatMapToInt(Substitution::reads);
