@@ -180,6 +180,7 @@ final class Cluster implements AutoCloseable {
     WarmStart warm = replica.node().warmStart();
     startPrimary(
         StoredDatabase.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), warm), true);
+    skipLeases();
     return warm;
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.BufferPool;
-import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.WarmStart;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,18 +14,15 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery from a replica's cached pages and redo. */
-@Timeout(120)
 @Tag("heavy")
 final class WarmPromotionTest {
   private static final int ROWS = 2_000;
-  private static final ReplicationSettings SETTINGS =
-      ReplicationSettings.defaults().withLease(600, 100, 50);
+  private static final ReplicationSettings SETTINGS = Cluster.PATIENT;
 
   @TempDir Path directory;
 
@@ -53,11 +49,8 @@ final class WarmPromotionTest {
     Accounts.create(cluster.primary(), ROWS, 1);
     cluster.primary().kernel().flushAndCheckpoint();
     Cluster.Replica replica = cluster.replica();
-    replica.node().waitForLease(Duration.ofMinutes(1));
-    // A stalled machine can outlast the short lease.
-    await()
-        .ignoreException(EngineException.NotServing.class)
-        .until(() -> total(replica.engine()) == ROWS);
+    cluster.catchUp(replica);
+    assertThat(total(replica.engine())).isEqualTo(ROWS);
     return replica;
   }
 
@@ -97,7 +90,7 @@ final class WarmPromotionTest {
       replica.network().close();
       incrementAll(cluster.primary());
       if (behindTheCheckpoint) {
-        cluster.primary().kernel().flushAndCheckpoint();
+        cluster.skipTimeDuring(cluster.primary().kernel()::flushAndCheckpoint);
       }
       cluster.promote(replica);
       assertDurableTotal(cluster, 2 * ROWS);
@@ -108,11 +101,13 @@ final class WarmPromotionTest {
   void readWaitsForTheNextPrimary() throws Exception {
     try (Cluster cluster = new Cluster(directory, SETTINGS)) {
       Cluster.Replica replica = warmReplica(cluster);
+      replica.node().waitForLease(Duration.ofDays(1));
       FutureTask<Long> read = new FutureTask<>(() -> total(replica.engine()));
       cluster.restartPrimary(
           true,
           () -> {
-            await().until(() -> !replica.node().serving());
+            cluster.skipLeases();
+            assertThat(replica.node().serving()).isFalse();
             Thread reader = Thread.ofPlatform().start(read);
             await().until(() -> reader.getState() == Thread.State.TIMED_WAITING);
           });

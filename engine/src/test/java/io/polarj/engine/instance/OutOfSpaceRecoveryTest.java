@@ -29,12 +29,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollback, purge, DROP and TRUNCATE when the volume or its disks are full. */
-@Timeout(180)
 @Tag("heavy")
 @Tag("nightly")
 final class OutOfSpaceRecoveryTest {

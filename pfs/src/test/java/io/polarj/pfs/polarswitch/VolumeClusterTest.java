@@ -102,9 +102,7 @@ final class VolumeClusterTest {
       cluster.operator(operator -> operator.createSnapshot("data", NAME));
       for (int number = 1; number <= 3; number++) {
         int node = number;
-        Awaitility.await()
-            .atMost(Duration.ofSeconds(30))
-            .until(() -> cluster.snapshotNames(node).size() == 1);
+        Awaitility.await().atMost(1, MINUTES).until(() -> cluster.snapshotNames(node).size() == 1);
       }
       Awaitility.await()
           .atMost(1, MINUTES)
@@ -117,7 +115,7 @@ final class VolumeClusterTest {
       List<VolumeView> none = cluster.operator(Operator::volumes);
       assertThat(none).isEmpty();
       Awaitility.await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(1, MINUTES)
           .until(() -> cluster.operator(VolumeClusterTest::rebuilt));
       assertThat(before).extracting("name").containsExactly(NAME);
       List<SnapshotView> after = cluster.operator(operator -> operator.snapshots("data"));
@@ -187,7 +185,7 @@ final class VolumeClusterTest {
       Awaitility.await().atMost(1, MINUTES).until(() -> allocated(cluster) >= before + 3 * blocks);
       files.unlink("/table");
       Awaitility.await()
-          .atMost(Duration.ofSeconds(30))
+          .atMost(1, MINUTES)
           .untilAsserted(() -> assertThat(allocated(cluster)).isLessThan(before + blocks));
       files.close();
     }

@@ -302,6 +302,14 @@ class XengineTest {
     assertThat(run("SELECT id FROM t ORDER BY k")).containsExactly("21", "11", "1");
   }
 
+  /** A round gives up on a table that stays busy, so the archiver's own thread repeats it too. */
+  private CompletableFuture<Void> archiveInBackground() {
+    return CompletableFuture.runAsync(() ->
+        Awaitility.await()
+            .atMost(Duration.ofMinutes(5))
+            .until(server.engine.jobs().archiver()::runOnce));
+  }
+
   @Test
   void archivingFailsNeitherAnOpenSnapshotNorATransactionThatStartsToWrite() throws Exception {
     run("CREATE TABLE t (id INT PRIMARY KEY) HOT_PARTITIONS = 2" + PARTITIONS);
@@ -310,8 +318,7 @@ class XengineTest {
       run(snapshot, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
       run("BEGIN");
       run("SELECT id FROM t");
-      CompletableFuture<Boolean> archived =
-          CompletableFuture.supplyAsync(server.engine.jobs().archiver()::runOnce);
+      CompletableFuture<Void> archived = archiveInBackground();
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(5))
@@ -322,7 +329,7 @@ class XengineTest {
       // Behind a user's ALTER TABLE, this write would end in a deadlock.
       run("INSERT INTO t VALUES (21)");
       run("COMMIT");
-      assertThat(archived.get()).isTrue();
+      archived.get();
       assertThat(run(ARCHIVED)).containsExactly("p0");
       assertThat(run(snapshot, "SELECT id FROM t")).containsExactly("1");
     }
@@ -336,8 +343,7 @@ class XengineTest {
       run("INSERT INTO t VALUES (1)");
       long written =
           Long.parseLong(run("SHOW GLOBAL STATUS LIKE 'Xengine_flushed_bytes'").getFirst());
-      CompletableFuture<Boolean> archived =
-          CompletableFuture.supplyAsync(server.engine.jobs().archiver()::runOnce);
+      CompletableFuture<Void> archived = archiveInBackground();
       Awaitility.await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> server.engine.status().counters().get("Xengine_flushed_bytes") > written);
@@ -345,7 +351,7 @@ class XengineTest {
       assertThat(run(snapshot, "SELECT id FROM t")).isEmpty();
       assertThat(archived).isNotDone();
       run(snapshot, "COMMIT");
-      assertThat(archived.get()).isTrue();
+      archived.get();
       assertThat(run(ARCHIVED)).containsExactly("p0");
     }
   }

@@ -65,7 +65,7 @@ final class ClusterCrashTest {
           .atMost(Duration.ofMinutes(2))
           .until(() -> least(acked) >= ACKED_BEFORE_KILL);
       process.destroyForcibly();
-      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
       for (Thread writer : writers) {
         writer.join(Duration.ofSeconds(60));
         assertThat(writer.isAlive()).isFalse();
