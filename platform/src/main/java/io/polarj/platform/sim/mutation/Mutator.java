@@ -33,7 +33,7 @@ public final class Mutator {
   }
 
   /** {@code guard} emits the code that decides at run time whether a mutation is in effect. */
-  static Map<String, byte[]> apply(
+  public static Map<String, byte[]> apply(
       List<Mutation> mutations, BiConsumer<CodeBuilder, Mutation> guard) {
     Map<String, byte[]> classes = new HashMap<>();
     mutations.stream()
@@ -97,7 +97,7 @@ public final class Mutator {
     return site.occurrence() == 0 ? all : List.of(all.get(site.occurrence() - 1));
   }
 
-  private static List<CodeElement> elements(MethodModel method) {
+  static List<CodeElement> elements(MethodModel method) {
     return method.code().map(CodeModel::elementList).orElse(List.of());
   }
 

@@ -104,7 +104,7 @@ public record Site(
     return found;
   }
 
-  private static String nameOf(Instruction instruction) {
+  static String nameOf(Instruction instruction) {
     return switch (instruction) {
       case InvokeInstruction call ->
           call.owner().asSymbol().displayName() + "." + call.name().stringValue();
