@@ -1,8 +1,10 @@
 package io.polarj.replication;
 
 import static io.polarj.replication.Cluster.LONG_NANOS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.Engine;
@@ -19,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -322,6 +325,39 @@ class ReplicationTest {
       assertThatThrownBy(() -> Accounts.sum(replica.engine(), reader, 0))
           .isInstanceOf(EngineException.SnapshotTooOld.class);
       reader.rollback();
+    }
+  }
+
+  @Test
+  void expiredReplicaIsEvictedOnlyOnceSomethingWaitsForIt() throws Exception {
+    try (Cluster cluster = new Cluster(directory, SETTINGS)) {
+      Accounts.create(cluster.primary(), 1, 1);
+      Replica dead = cluster.replica();
+      cluster.catchUp(dead);
+      dead.kill();
+      cluster.forget(dead);
+      cluster.skipLeases();
+      assertThat(cluster.replication().replicas()).hasSize(1);
+      cluster.skipTimeDuring(() -> cluster.primary().createSchema("other"));
+      assertThat(cluster.replication().replicas()).isEmpty();
+    }
+  }
+
+  @Test
+  void replicaLagsOnlyWhileAnnouncedRedoWaitsToBeApplied() throws Exception {
+    Semaphore storage = new Semaphore(1);
+    try (Cluster cluster = new Cluster(directory, SETTINGS)) {
+      Accounts.create(cluster.primary(), 1, 1);
+      Replica replica =
+          cluster.replicaThatMissesCopies(_ -> {
+            storage.acquireUninterruptibly();
+            storage.release();
+          });
+      storage.acquire();
+      put(cluster, 2, 2);
+      await().atMost(1, MINUTES).until(replica.engine()::lagging);
+      storage.release();
+      await().atMost(1, MINUTES).until(() -> !replica.engine().lagging());
     }
   }
 }

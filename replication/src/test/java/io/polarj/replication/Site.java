@@ -168,6 +168,10 @@ final class Site implements AutoCloseable {
     follow(source);
   }
 
+  RedoSource shipper() {
+    return shipper.get().orElseThrow();
+  }
+
   void promote() throws IOException {
     crash();
     StandbyRoles.promote(files, false);

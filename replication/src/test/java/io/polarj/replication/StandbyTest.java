@@ -467,6 +467,19 @@ class StandbyTest {
   }
 
   @Test
+  void aSourceThatStopsShipsItsLastRedoAndClosesItsFiles() throws Exception {
+    standby.follow(source);
+    write(source, 20);
+    standby.readerAt(source.primary.bounds().durableCommitLsn());
+    write(source, 20);
+    long lsn = source.primary.redo().durableLsn();
+    source.shipper().awaitShipped(lsn, Duration.ofDays(1));
+    assertThat(source.shipper().standbys().getFirst().receivedLsn()).isGreaterThanOrEqualTo(lsn);
+    source.crash();
+    assertThat(OpenFiles.below(source.directory)).isEmpty();
+  }
+
+  @Test
   void rolesSwapWithoutACopyAndOpenTransactionsRollBack() throws Exception {
     standby.follow(source);
     Accounts.add(source.primary, Cluster.begin(source.primary), ACCOUNTS, 1);
@@ -478,6 +491,9 @@ class StandbyTest {
     write(standby, 20);
     assertBalanced(source.readerAt(standby.primary.bounds().durableCommitLsn()));
     assertThat(CheckpointFile.read(source.files).copyEpoch()).isZero();
+    Awaitility.await("the former source to release the redo that it held for its successor")
+        .atMost(Duration.ofNanos(Cluster.LONG_NANOS))
+        .until(() -> source.shipper().standbys().isEmpty());
     assertThat(standby.primary.diagnostics().check()).isEmpty();
     assertSamePages(standby, source);
   }

@@ -275,7 +275,7 @@ final class PrimaryComponents {
     return tableById(lock.tableId()).index(lock.indexId());
   }
 
-  private TableData tableById(long id) {
+  TableData tableById(long id) {
     EngineTable open = tables.opened(id);
     if (open != null) {
       return open.data();

@@ -9,6 +9,7 @@ import static io.polarj.engine.instance.Fixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.Client;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
@@ -18,6 +19,7 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.Xid;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.redo.RemoteDurability;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.trx.RowChanges;
 import java.util.List;
@@ -195,5 +197,60 @@ class PreparedTransactionTest {
     } finally {
       probe.rollback();
     }
+  }
+
+  @Test
+  void manyShortRangesAreRestoredExactlyAfterPagesHaveSplitWithinThem() {
+    Random random = new Random(1);
+    run(engine, t -> LongStream.range(1, KEYS / 4).forEach(i -> insertWide(t, 4 * i)));
+    prepare(
+        IsolationLevel.REPEATABLE_READ,
+        t -> {
+          for (long low = 1; low < KEYS - 50; low += 30 + random.nextInt(20)) {
+            lockRange(t, low, low + 4 + random.nextInt(16), ReadMode.FOR_SHARE);
+          }
+        });
+    List<Long> locked = blockedKeys(KEYS);
+    // The free keys next to a range stay free, so that a lock that grows is noticed.
+    run(
+        engine,
+        t ->
+            LongStream.range(0, KEYS)
+                .filter(key -> key % 4 != 0 && !locked.contains(key) && !locked.contains(key - 1))
+                .forEach(key -> insertWide(t, key)));
+    crash();
+    assertThat(blockedKeys(KEYS)).isEqualTo(locked);
+    engine.xaBranches().commit(XID);
+  }
+
+  @Test
+  void aCommitWhoseClientIsKilledIsReportedOnceTheStandbyHasIt() {
+    prepare(IsolationLevel.REPEATABLE_READ, t -> insert(engine, t, 1, 1L, "x"));
+    RemoteDurability standby = engine.kernel().redo().remote();
+    standby.require();
+    Client killed =
+        new Client() {
+          @Override
+          public long connectionId() {
+            return 1;
+          }
+
+          @Override
+          public String currentStatement() {
+            return "XA COMMIT";
+          }
+
+          @Override
+          public boolean killed() {
+            return true;
+          }
+        };
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> engine.xaBranches().commit(XID, killed))
+          .isInstanceOf(EngineException.StorageFailure.class);
+    }
+    standby.confirm(Long.MAX_VALUE);
+    assertThat(engine.xaBranches().commit(XID)).as("the branch is gone").isFalse();
+    assertRows(1L);
   }
 }

@@ -2,6 +2,7 @@ package io.polarj.engine.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.page.PageBytes;
@@ -11,8 +12,10 @@ import io.polarj.pfs.local.LocalFileSystem;
 import java.io.IOException;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,5 +80,19 @@ final class KernelTest {
       third.start();
       third.close();
     }
+  }
+
+  @Test
+  void closingEndsEveryThreadEvenIfRecoveryHasNotBegun() {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    FaultyFileSystem disks = new FaultyFileSystem();
+    KernelFormat.format(disks, KernelSettings.small(), 1, 2);
+    try (Kernel kernel =
+        Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE)) {
+      kernel.start(Duration.ofDays(1));
+    }
+    assertThat(
+            Thread.getAllStackTraces().keySet().stream().filter(thread -> !before.contains(thread)))
+        .allMatch(thread -> thread.getClass() != Thread.class, "a thread of the JDK");
   }
 }

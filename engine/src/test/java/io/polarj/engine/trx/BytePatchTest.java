@@ -51,4 +51,29 @@ class BytePatchTest {
             "ab, then the rest: 1".getBytes(UTF_8), "a, then the rest: 2".getBytes(UTF_8));
     assertThat(patch).containsExactly(19, 18, 18, 1, '2');
   }
+
+  @Test
+  void prefixesOfThePatchAndTheSourceGiveAPrefixOfTheResult() {
+    Random random = new Random(1);
+    for (int i = 0; i < 5000; i++) {
+      int alphabet = 1 + random.nextInt(4);
+      byte[] source = randomBytes(random, alphabet);
+      byte[] result = randomBytes(random, alphabet);
+      result = i % 2 == 0 ? result : Arrays.copyOf(result, source.length);
+      byte[] patch = BytePatch.between(source, result);
+      int max = random.nextInt(2500);
+      assertThat(BytePatch.applyToPrefix(patch, false, source, source.length, max))
+          .isEqualTo(Arrays.copyOf(result, Math.min(max, result.length)));
+
+      int patchBytes = Math.min(patch.length, 4 + random.nextInt(patch.length));
+      byte[] prefix =
+          BytePatch.applyToPrefix(
+              Arrays.copyOf(patch, patchBytes),
+              patchBytes < patch.length,
+              Arrays.copyOf(source, random.nextInt(source.length + 1)),
+              source.length,
+              max);
+      assertThat(prefix).as("round %d", i).isEqualTo(Arrays.copyOf(result, prefix.length));
+    }
+  }
 }

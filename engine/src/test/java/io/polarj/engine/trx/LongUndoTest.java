@@ -11,8 +11,13 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageSet;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Undo records whose bodies need their own pages. */
@@ -86,5 +91,44 @@ final class LongUndoTest {
       log.addPages(segment, pages);
       assertThat(pages.stream().mapToInt(PageId::pageNo)).containsExactly(segment.lastPage);
     }
+  }
+
+  /** Counts the mini-transactions that have not ended. No page can be allocated. */
+  private static final class Failing implements MtrSource {
+    private final Set<Mtr> open = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    @Override
+    public Mtr begin() {
+      InvocationHandler handler =
+          (self, method, _) -> {
+            if (!Set.of("commit", "close").contains(method.getName())) {
+              throw new IllegalStateException("the page cannot be read");
+            }
+            open.remove((Mtr) self);
+            return null;
+          };
+      Mtr mtr =
+          (Mtr)
+              Proxy.newProxyInstance(
+                  Mtr.class.getClassLoader(), new Class<?>[] {Mtr.class}, handler);
+      open.add(mtr);
+      return mtr;
+    }
+
+    @Override
+    public void awaitSpaceToContinue() {}
+
+    @Override
+    public Mtr read() {
+      return begin();
+    }
+  }
+
+  @Test
+  void aBodyThatCannotBeWrittenLeavesNoPageLatched() {
+    Failing mtrs = new Failing();
+    LongUndoBodies bodies = new LongUndoBodies(new UndoLog(SPACE, mtrs));
+    assertThatThrownBy(() -> bodies.write(new byte[60_000])).hasMessage("the page cannot be read");
+    assertThat(mtrs.open.size()).isZero();
   }
 }

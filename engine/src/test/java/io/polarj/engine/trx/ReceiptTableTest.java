@@ -151,4 +151,14 @@ final class ReceiptTableTest {
     assertThat(table.find(1, 1, 99)).isEqualTo(Missing.UNKNOWN);
     assertThat(table.find(1, 1, 100)).isEqualTo(Missing.NOT_COMMITTED);
   }
+
+  @Test
+  void releasedReceiptsDisplaceNoLargeContent() {
+    Receipt kept = new Receipt(1, 1, new byte[Receipts.MAX_CONTENT_BYTES]);
+    table.add(kept, 1);
+    for (long command = 2; command < 100; command++) {
+      table.add(new Receipt(2, command, new byte[Receipts.MAX_CONTENT_BYTES]), command);
+    }
+    assertThat(table.find(1, 1, 0)).isSameAs(kept);
+  }
 }

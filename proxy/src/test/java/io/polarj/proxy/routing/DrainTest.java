@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The sessions of a stopping proxy. */
 @NullMarked
@@ -108,5 +110,14 @@ final class DrainTest extends ScriptedCluster {
 
   private void ping() {
     client.session.received(new Packet(Unpooled.wrappedBuffer(new byte[] {0x0e}), 0, Discard.NONE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0x12, true", "0x1e, true", "0x03, false"})
+  void aDrainEndsADumpOfTheBinaryLogButNoOtherRunningCommand(byte command, boolean ends) {
+    client.session.received(
+        new Packet(Unpooled.wrappedBuffer(new byte[] {command}), 0, Discard.NONE));
+    client.session.drain(new Drain(nanos, GRACE_NANOS));
+    assertThat(client.closed).isEqualTo(ends);
   }
 }

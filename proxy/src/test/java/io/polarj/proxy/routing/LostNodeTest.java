@@ -12,6 +12,8 @@ import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
 import io.polarj.sql.protocol.link.LinkFrame.Ticket;
+import io.polarj.sql.protocol.packet.Discard;
+import io.polarj.sql.protocol.packet.PacketFramer.Packet;
 import io.polarj.sql.session.FileExport;
 import io.polarj.sql.session.StateKey.Kind;
 import io.polarj.sql.session.transfer.StateChange;
@@ -426,5 +428,40 @@ final class LostNodeTest extends ScriptedCluster {
     assertThat(memory.usedBytes()).isZero();
     node.breaks();
     assertThat(client.closed).isTrue();
+  }
+
+  private void finishFirstStatement(Client.FakeLink link, Status status, String rest) {
+    LinkFrame.Report report = new LinkFrame.Report(Outcome.DONE, status, List.of(), false, null, 5);
+    link.receive(new LinkFrame.Progress(report, 1, rest.length()));
+  }
+
+  @Test
+  void theRestOfACommandContinuesThePacketNumbersOfItsReply() {
+    Client.FakeLink first = client.query("DELETE;UPDATE");
+    finishFirstStatement(first, IDLE, "UPDATE");
+    first.report(Outcome.LEAVING, IDLE);
+    promote("b");
+    assertThat(client.executed).endsWith("b:UPDATE");
+    assertThat(((LinkFrame.Command) client.running.frames.getLast()).sequence()).isEqualTo(5);
+  }
+
+  @Test
+  void aTransactionThatBeginsInsideACommandIsNotForgottenWhenItsNodeIsLost() {
+    Client.FakeLink replica = client.query("SELECT 1;SELECT 2");
+    finishFirstStatement(replica, IN_TRANSACTION, "SELECT 2");
+    replica.breaks();
+    assertThat(client.executed).hasSize(1);
+    assertThat(client.closed).isTrue();
+  }
+
+  /** A driver that replays its log forgets it after an OK, which only some replies may have. */
+  @ParameterizedTest
+  @CsvSource({"0x03, true", "0x17, true", "0x0e, true", "0x16, false", "0x02, false"})
+  void anOkMayPrecedeTheFinalErrorOfAStatementOrAPing(byte command, boolean acceptsOk) {
+    Request request =
+        new Request(new Packet(Unpooled.wrappedBuffer(new byte[] {command}), 0, Discard.NONE), 1);
+    assertThat(request.acceptsOk()).isEqualTo(acceptsOk);
+    request.answered = true;
+    assertThat(request.acceptsOk()).isFalse();
   }
 }

@@ -10,7 +10,9 @@ import io.polarj.sql.protocol.link.LinkFrame.Position;
 import io.polarj.sql.protocol.link.LinkFrame.Report;
 import io.polarj.sql.protocol.link.LinkFrame.Signal;
 import io.polarj.sql.protocol.link.LinkFrame.Status;
+import io.polarj.sql.protocol.packet.Capabilities;
 import io.polarj.sql.session.StateKey.Kind;
+import io.polarj.sql.session.StateWriter;
 import io.polarj.sql.session.transfer.StateChange;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -233,5 +235,36 @@ final class ProxySessionTest extends ScriptedCluster {
     assertThat(client.received).contains("because of inactivity");
     assertThat(client.links).isEmpty();
     assertThat(client.closed).isTrue();
+  }
+
+  @Test
+  void aReplicaLinkThatIsInUseStaysOpen() {
+    Client.FakeLink replica = client.run("SELECT", IDLE);
+    for (int i = 0; i < 3; i++) {
+      elapse(ProxySession.IDLE_REPLICA_LINK_NANOS / 2);
+      assertThat(client.run("SELECT", IDLE)).isSameAs(replica);
+    }
+  }
+
+  /** The primary must keep the receipt of a client that may not have its reply. */
+  @Test
+  void aClientThatVanishesEndsOnlyItsReplicaLinksInAnOrderlyWay() {
+    Client.FakeLink replica = client.run("SELECT", IDLE);
+    Client.FakeLink primary = client.run("DELETE", IDLE);
+    client.session.clientClosed();
+    assertThat(client.links).isEmpty();
+    assertThat(replica.frames).endsWith(Signal.CLOSE);
+    assertThat(primary.frames).doesNotContain(Signal.CLOSE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aQueryIsRoutedByTheTextAfterItsAttributes(boolean attributes) {
+    byte[] protocol =
+        new StateWriter().integer(attributes ? Capabilities.QUERY_ATTRIBUTES : 0).toBytes();
+    client.run("SET", IDLE, new StateChange(Kind.PROTOCOL.key(), protocol));
+    String noAttributes = attributes ? "\0\1" : "";
+    assertThat(client.run(noAttributes + "SELECT 1", IDLE).node).isEqualTo("b");
+    assertThat(client.run(noAttributes + "DELETE", IDLE).node).isEqualTo("a");
   }
 }

@@ -393,4 +393,41 @@ class LeaseProtocolTest {
     world.run(10 * MILLI);
     assertThat(world.primary.bounds.flushLsn()).isEqualTo(replica.applied);
   }
+
+  @Test
+  void redoIsAnnouncedAtOnceIfThePreviousAnnouncementIsAcknowledged() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    replica.slowNanos = 0;
+    for (int i = 0; i < 10; i++) {
+      world.primary.write(100);
+      world.run(SETTINGS.coalesceNanos() / 2);
+      assertThat(replica.applied).isEqualTo(world.volume.durable);
+    }
+  }
+
+  @Test
+  void announcementOfTheOldAttachmentEndsTheAttemptsToAttach() {
+    SimWorld world = serving(1);
+    SimReplica replica = world.replicas.getFirst();
+    world.cut(replica);
+    world.run(SETTINGS.silenceNanos() + SETTINGS.heartbeatNanos());
+    assertThat(replica.link.view().attached()).isFalse();
+    world.fabric.unblockAll();
+    world.fabric.block(replica.address, SimPrimary.ADDRESS);
+    world.run(2 * SETTINGS.heartbeatNanos());
+    world.fabric.unblockAll();
+    world.run(2 * LEASE);
+    assertThat(world.allServe()).isTrue();
+    assertThat(replica.link.view().attachments()).isEqualTo(1);
+  }
+
+  @Test
+  void replicaBeyondTheLimitReportsWhyItIsRefused() {
+    SimWorld world = serving(SETTINGS.maxReplicas());
+    SimReplica extra = world.addReplica(0);
+    world.run(100 * MILLI);
+    assertThat(extra.gate.open()).isFalse();
+    assertThat(extra.link.view().refusal()).contains("maxReplicas");
+  }
 }

@@ -202,4 +202,22 @@ class ShippingSimulationTest {
     run(1000);
     assertCaughtUp(standby);
   }
+
+  @Test
+  void aStandbyLearnsWhyTheSourceCannotBeginItsCopy() throws IOException {
+    start(1, false);
+    source.diskFull = true;
+    SimStandby standby = addStandby(false);
+    run(100);
+    assertThat(standby.status.error()).contains("the disk is full");
+  }
+
+  @Test
+  void theSourceListsAStandbyAsCopyingUntilItFetchesRedo() throws IOException {
+    start(1, false);
+    SimStandby standby = addStandby(false);
+    fabric.block(SimSource.ADDRESS, standby.address);
+    run(100);
+    assertThat(source.standbys.getFirst().state()).isEqualTo("copying");
+  }
 }
