@@ -98,10 +98,22 @@ final class NightlyScriptTest {
   void recordedTimesSizeTheShards() throws Exception {
     Path times = write(".ci/nightly-times", "# Times\nm/ATest 500\nm/BTest 700\nm/GoneTest 1\n");
     assertThat(nightly("--list", 0).lines())
-        .containsExactly("1 m/ATest", "1 m/CTest#c", "2 m/BTest", "3 tools/RollingUpgradeTest");
+        .containsExactly("1 m/ATest", "2 m/BTest", "3 m/CTest#c", "4 tools/RollingUpgradeTest");
     nightly("CTest#c", 0);
     nightly("--save-times", 0);
     assertThat(times).content().matches("# Times\nm/ATest 500\nm/BTest 700\nm/CTest#c \\d+\n");
+  }
+
+  @Test
+  void theSourcesSelectOneOfTheShardsThatAreKnownToBeShort() throws Exception {
+    assertThat(nightly("--any", 2)).contains("no shard has recorded times");
+    addClass("DTest");
+    write(".ci/nightly-times", "m/ATest 500\nm/BTest 700\nm/DTest 500\n");
+    for (int version = 0; version < 8; version++) {
+      write("version", "" + version);
+      assertThat(nightly("--any", 0)).contains("1 passed and 0 failed");
+    }
+    assertThat(started()).containsOnly("ATest", "DTest");
   }
 
   @Test
