@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Test;
 /** How a session limits, interrupts and observes its transaction's waits for locks. */
 @NullMarked
 final class LockWaitTest implements Client {
-  private static final int DAY_SECONDS = 86_400;
-
   private final PrimaryEngine engine =
       StoredDatabase.create(new FaultyFileSystem(), EngineConfig.small());
   private final Transaction holder = begin(engine);
@@ -52,7 +50,7 @@ final class LockWaitTest implements Client {
     Fixture.createTable(engine);
     engine.lockTable(holder, SCHEMA, TABLE, true);
     waiter.client(this);
-    waiter.lockWaitTimeout(DAY_SECONDS);
+    waiter.lockWaitTimeout(60);
   }
 
   @AfterEach

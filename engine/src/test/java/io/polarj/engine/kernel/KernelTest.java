@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class KernelTest {
   private static final int SPACE = 10;
@@ -82,14 +84,24 @@ final class KernelTest {
     }
   }
 
-  @Test
-  void closingEndsEveryThreadEvenIfRecoveryHasNotBegun() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stoppingEndsEveryThreadEvenIfRecoveryHasNotBegun(boolean abandons) {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     FaultyFileSystem disks = new FaultyFileSystem();
     KernelFormat.format(disks, KernelSettings.small(), 1, 2);
-    try (Kernel kernel =
-        Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE)) {
-      kernel.start(Duration.ofDays(1));
+    Kernel kernel = Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE);
+    kernel.spaces().create(SPACE);
+    new RandomPages(new Random(1), SPACE).step(kernel);
+    kernel.redo().flush();
+    kernel.abandon();
+    kernel = Kernel.open(disks, KernelSettings.small(), Kernel.Environment.STANDALONE);
+    kernel.start(Duration.ofDays(1));
+    assertThat(kernel.pagesToRecover()).isPositive();
+    if (abandons) {
+      kernel.abandon();
+    } else {
+      kernel.close();
     }
     assertThat(
             Thread.getAllStackTraces().keySet().stream().filter(thread -> !before.contains(thread)))

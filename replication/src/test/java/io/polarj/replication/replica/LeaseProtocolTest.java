@@ -419,7 +419,7 @@ class LeaseProtocolTest {
     world.fabric.unblockAll();
     world.run(2 * LEASE);
     assertThat(world.allServe()).isTrue();
-    assertThat(replica.link.view().attachments()).isEqualTo(1);
+    assertThat(world.primary.attachRequests).isEqualTo(1);
   }
 
   @Test

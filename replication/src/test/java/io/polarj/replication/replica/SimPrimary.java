@@ -8,6 +8,7 @@ import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.primary.Announcer;
 import io.polarj.replication.primary.PrimaryLog;
 import io.polarj.replication.primary.ReplicationBounds;
+import io.polarj.replication.protocol.ReplicationMessage.Attach;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
@@ -22,6 +23,7 @@ final class SimPrimary {
   ReplicationBounds bounds = ReplicationBounds.HOLD;
   long windowLsn = Long.MAX_VALUE;
   boolean acceptsIdle;
+  int attachRequests;
   boolean awaitsReplicas = true;
   private boolean ddlRunning;
 
@@ -96,7 +98,12 @@ final class SimPrimary {
             next -> bounds = next);
     loop.execute(() -> {
       announcer.start(replicasMayExist);
-      network.listen(ADDRESS, announcer::onMessage);
+      network.listen(
+          ADDRESS,
+          (from, message) -> {
+            attachRequests += message instanceof Attach ? 1 : 0;
+            announcer.onMessage(from, message);
+          });
     });
   }
 
