@@ -6,6 +6,7 @@ import io.polarj.engine.instance.EngineBounds;
 import io.polarj.engine.recovery.Checkpoint;
 import io.polarj.engine.storage.RedoFeed;
 import io.polarj.platform.FormatLevel;
+import io.polarj.platform.loop.CoalescedTask;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -34,9 +34,9 @@ public final class PrimaryReplication implements AutoCloseable {
 
   private final EventLoop loop;
   private final Announcer announcer;
-  private final AtomicBoolean announcing = new AtomicBoolean();
-  private final AtomicBoolean hurrying = new AtomicBoolean();
-  private final AtomicBoolean forcing = new AtomicBoolean();
+  private final CoalescedTask announcing;
+  private final CoalescedTask hurrying;
+  private final CoalescedTask forcing;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition boundsChanged = lock.newCondition();
   private volatile ReplicationBounds bounds = ReplicationBounds.HOLD;
@@ -113,6 +113,9 @@ public final class PrimaryReplication implements AutoCloseable {
             settings,
             sqlAddress,
             this::publish);
+    announcing = new CoalescedTask(loop::execute, announcer::durableLsnAdvanced);
+    hurrying = new CoalescedTask(loop::execute, announcer::hurry);
+    forcing = new CoalescedTask(loop::execute, announcer::announceNow);
   }
 
   /**
@@ -157,30 +160,21 @@ public final class PrimaryReplication implements AutoCloseable {
 
   /** Called by the thread that wrote the log. Calls are coalesced into one task on the loop. */
   private void scheduleAnnouncement() {
-    if (!closed && announcing.compareAndSet(false, true)) {
-      loop.execute(() -> {
-        announcing.set(false);
-        announcer.durableLsnAdvanced();
-      });
+    if (!closed) {
+      announcing.request();
     }
   }
 
   /** See {@link Announcer#announceNow}. Thread-safe. */
   public void announceNow() {
-    if (!closed && forcing.compareAndSet(false, true)) {
-      loop.execute(() -> {
-        forcing.set(false);
-        announcer.announceNow();
-      });
+    if (!closed) {
+      forcing.request();
     }
   }
 
   private void hurry() {
-    if (!closed && hurrying.compareAndSet(false, true)) {
-      loop.execute(() -> {
-        hurrying.set(false);
-        announcer.hurry();
-      });
+    if (!closed) {
+      hurrying.request();
     }
   }
 

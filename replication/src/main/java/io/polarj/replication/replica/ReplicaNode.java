@@ -4,6 +4,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.platform.loop.CoalescedTask;
 import io.polarj.platform.loop.EventLoop;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.Network;
@@ -34,7 +35,6 @@ public final class ReplicaNode implements AutoCloseable {
   private final Supplier<Address> primary;
   private final ConsistentReads consistentReads;
   private final LeasedEngine engine;
-  private final AtomicBoolean reporting = new AtomicBoolean();
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private ReplicaNode(
@@ -49,6 +49,7 @@ public final class ReplicaNode implements AutoCloseable {
     this.primary = primary;
     leaseMarginNanos = settings.leaseNanos() / 4;
     gate = new ServingGate(loop.clock());
+    CoalescedTask reporting = new CoalescedTask(loop::execute, () -> link().appliedLsnAdvanced());
     applier =
         new ReplicaApplier(
             storage,
@@ -59,9 +60,7 @@ public final class ReplicaNode implements AutoCloseable {
             new ReplicaApplier.Listener() {
               @Override
               public void applied() {
-                if (reporting.compareAndSet(false, true)) {
-                  loop.execute(ReplicaNode.this::report);
-                }
+                reporting.request();
               }
 
               @Override
@@ -76,11 +75,6 @@ public final class ReplicaNode implements AutoCloseable {
 
   private ReplicaLink link() {
     return link;
-  }
-
-  private void report() {
-    reporting.set(false); // Clear first, so that later progress schedules another report.
-    link.appliedLsnAdvanced();
   }
 
   /**
@@ -197,13 +191,9 @@ public final class ReplicaNode implements AutoCloseable {
       return;
     }
     gate.shut();
-    CompletableFuture<Void> detached = new CompletableFuture<>();
-    loop.execute(() -> {
-      link.stop();
-      detached.complete(null);
-    });
     try {
-      detached.get(LOOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      CompletableFuture.runAsync(link::stop, loop::execute)
+          .get(LOOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

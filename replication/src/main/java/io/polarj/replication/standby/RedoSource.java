@@ -8,6 +8,7 @@ import io.polarj.engine.replay.StandbyRedo;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.storage.RedoFeed;
 import io.polarj.engine.trx.PurgeHold;
+import io.polarj.platform.loop.CoalescedTask;
 import io.polarj.platform.loop.IdleMode;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.net.Address;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ public final class RedoSource implements AutoCloseable {
   private final ThreadLoop loop;
   private final SourceVolume volume;
   private final RedoShipper shipper;
-  private final AtomicBoolean waking = new AtomicBoolean();
+  private final CoalescedTask waking;
   private final Map<Thread, CompletableFuture<?>> calls = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
@@ -142,15 +142,13 @@ public final class RedoSource implements AutoCloseable {
       loop.close();
       throw e;
     }
+    waking = new CoalescedTask(loop::execute, shipper::durableLsnAdvanced);
   }
 
   /** Runs on the commit path, where it costs one volatile read unless there is a standby. */
   private void wake() {
-    if (!volume.standbys().isEmpty() && !closed && waking.compareAndSet(false, true)) {
-      loop.execute(() -> {
-        waking.set(false);
-        shipper.durableLsnAdvanced();
-      });
+    if (!volume.standbys().isEmpty() && !closed) {
+      waking.request();
     }
   }
 
