@@ -36,6 +36,9 @@
     <agrona.version>2.6.0</agrona.version>
     <disni.version>2.0</disni.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <!-- JaCoCo needs a newer version than Calcite brings. -->
+    <asm.version>9.11.1</asm.version>
     <calcite.version>1.42.0</calcite.version>
     <!-- Calcite asks for a version with CVE-2025-48924. -->
     <commons-lang3.version>3.22.0</commons-lang3.version>
@@ -128,6 +131,8 @@
         </exclusions>
       </dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
+      <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.core</artifactId><version>${jacoco.version}</version></dependency>
+      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
       <dependency>
         <groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>${calcite.version}</version>
         <exclusions>

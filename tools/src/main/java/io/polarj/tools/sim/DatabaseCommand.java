@@ -5,7 +5,9 @@ import io.polarj.tools.sim.cluster.Layout;
 import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
+import io.polarj.tools.sim.coverage.BranchCoverage;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
@@ -99,13 +102,27 @@ public final class DatabaseCommand {
     @Option(names = "--twice", description = "Run each seed twice, and compare the verdicts.")
     private boolean twice;
 
+    @Option(
+        names = "--coverage",
+        paramLabel = "DIR",
+        description =
+            "Record the branches that each seed takes in this directory, and report those that no"
+                + " run recorded there has reached. The runs stay the same.")
+    private @Nullable Path coverageDirectory;
+
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
       options.validate();
       options.requirePositive("--seeds", seeds);
       options.requirePositive("--threads", threads);
-      try (SeedJvms jvms = new SeedJvms()) {
-        return runAll(jvms);
+      BranchCoverage coverage =
+          coverageDirectory == null ? null : BranchCoverage.in(coverageDirectory);
+      try (SeedJvms jvms = new SeedJvms(coverage)) {
+        int status = runAll(jvms);
+        if (coverage != null) {
+          coverage.report().forEach(System.out::println);
+        }
+        return status;
       }
     }
 

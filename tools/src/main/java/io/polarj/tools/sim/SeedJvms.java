@@ -4,6 +4,7 @@ import io.polarj.platform.disk.Directories;
 import io.polarj.server.config.StartException;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
+import io.polarj.tools.sim.coverage.BranchCoverage;
 import io.polarj.tools.sim.os.SimOs;
 import io.polarj.tools.sim.rewrite.JdkPatch;
 import java.io.BufferedReader;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each seed in a new JVM, because static fields would carry one run's state into the next. The
@@ -68,9 +70,17 @@ final class SeedJvms implements AutoCloseable {
   private final Path directory;
   private final Path classes;
   private final List<String> patchOptions;
+  private final @Nullable BranchCoverage coverage;
+  private final List<Path> classPath = new ArrayList<>();
   private boolean closed;
 
   SeedJvms() throws IOException {
+    this(null);
+  }
+
+  /** With {@code coverage}, each run records the branches that it takes there. */
+  SeedJvms(@Nullable BranchCoverage coverage) throws IOException {
+    this.coverage = coverage;
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
     if (Files.getFileStore(temporary).getUsableSpace() < NEEDED_MIB << 20) {
       throw new StartException(
@@ -81,6 +91,12 @@ final class SeedJvms implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(this::close, "seed-cleanup"));
     classes = Files.createDirectories(directory.resolve("classes"));
     patchOptions = JdkPatch.write(directory.resolve("java.base"));
+    if (coverage != null) {
+      classPath.add(BranchCoverage.instrumentInto(directory.resolve("probed")));
+    }
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      classPath.add(Path.of(entry).toAbsolutePath());
+    }
   }
 
   /**
@@ -96,6 +112,9 @@ final class SeedJvms implements AutoCloseable {
     Stream.of(OPTIONS, compiler, SimOs.JVM_OPTIONS, patchOptions).forEach(command::addAll);
     command.addAll(List.of("-cp", classPath(), SeedMain.class.getName(), program.getName()));
     command.addAll(List.of(plan.encode(), classes.toString(), String.valueOf(debug)));
+    if (coverage != null) {
+      command.add(coverage.newRecord(plan.seed()).toString());
+    }
     Process jvm = start(command);
     try (BufferedReader output = jvm.inputReader()) {
       String last = "";
@@ -140,9 +159,7 @@ final class SeedJvms implements AutoCloseable {
     }
   }
 
-  private static String classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
+  private String classPath() {
+    return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -1,6 +1,7 @@
 package io.polarj.tools.sim;
 
 import io.polarj.tools.sim.cluster.Plan;
+import io.polarj.tools.sim.coverage.Probes;
 import io.polarj.tools.sim.rewrite.RewritingLoader;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -11,7 +12,10 @@ import org.jspecify.annotations.NullMarked;
 final class SeedMain {
   private SeedMain() {}
 
-  /** Takes the program, the encoded plan, the cache of rewritten classes, and the debug flag. */
+  /**
+   * Takes the program, the encoded plan, the cache of rewritten classes, the debug flag, and
+   * optionally a file for the {@link Probes}.
+   */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     String plan = arguments[1];
     Plan decoded = Plan.decode(plan);
@@ -22,7 +26,14 @@ final class SeedMain {
     Method run =
         loader.loadClass(arguments[0]).getDeclaredMethod("run", String.class, boolean.class);
     run.setAccessible(true);
-    System.out.println(run.invoke(null, plan, Boolean.parseBoolean(arguments[3])));
+    Object verdict = run.invoke(null, plan, Boolean.parseBoolean(arguments[3]));
+    if (arguments.length > 4) {
+      loader
+          .loadClass(Probes.class.getName())
+          .getMethod("write", Path.class)
+          .invoke(null, Path.of(arguments[4]));
+    }
+    System.out.println(verdict);
     Runtime.getRuntime().halt(0);
   }
 }
