@@ -34,7 +34,7 @@ public interface TransactionEngine extends EngineInfo {
   /**
    * Locks a table for LOCK TABLES until the holder ends. Other sessions cannot write the table or,
    * with {@code write}, use it at all. The holder's own use is not restricted, and its lock wait
-   * timeout applies. Throws {@code NoSuchTable}.
+   * timeout applies. New snapshots then include all earlier writers. Throws {@code NoSuchTable}.
    */
   default void lockTable(Transaction holder, String schema, String table, boolean write) {
     throw new EngineException.NotSupported("LOCK TABLES");

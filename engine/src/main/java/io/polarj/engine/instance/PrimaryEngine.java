@@ -150,13 +150,16 @@ public final class PrimaryEngine implements ForwardedDdl {
   @Override
   public void lockTable(Transaction holder, String schema, String table, boolean write) {
     lock(holder, schema, table, write ? MetadataMode.EXCLUSIVE : MetadataMode.SHARED_READ_ONLY);
+    awaitVisibleCommits(holder);
   }
 
   @Override
   public void lockAllTables(Transaction holder) {
     ((EngineTransaction) holder).lockMetadata(MetadataLocks.GLOBAL, MetadataMode.SHARED_READ_ONLY);
     for (String schema : catalog.schemas()) {
-      catalog.tables(schema).forEach(table -> lockTable(holder, schema, table.name(), false));
+      catalog
+          .tables(schema)
+          .forEach(table -> lock(holder, schema, table.name(), MetadataMode.SHARED_READ_ONLY));
     }
     awaitVisibleCommits(holder);
   }

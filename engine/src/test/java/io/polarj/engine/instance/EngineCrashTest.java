@@ -36,9 +36,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The power fails at a random write or sync (E2, E5). Afterwards every acknowledged commit is
@@ -169,6 +172,25 @@ class EngineCrashTest {
 
   @Test
   void lockingReadOfADeletedRowCommitsOnlyAfterTheDeletionIsDurable() {
+    requireWaitForTheDeletion((engine, reader) -> {
+      assertThat(Fixture.lockedIds(engine, reader, 0)).isEmpty();
+      return reader::commit;
+    });
+  }
+
+  /** Otherwise the holder's first read would miss a commit that its second one sees. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTableIsLockedOnlyAfterItsLastWriterIsDurable(boolean write) {
+    requireWaitForTheDeletion(
+        (engine, holder) -> () -> engine.lockTable(holder, SCHEMA, TABLE, write));
+  }
+
+  /**
+   * The prepared action must fail with a commit that has released its locks, but is never durable.
+   */
+  private static void requireWaitForTheDeletion(
+      BiFunction<PrimaryEngine, Transaction, Runnable> prepare) {
     FaultyFileSystem fileSystem = new FaultyFileSystem();
     PrimaryEngine engine = StoredDatabase.create(fileSystem, CONFIG);
     Fixture.createTable(engine);
@@ -185,9 +207,7 @@ class EngineCrashTest {
     Awaitility.await()
         .atMost(1, MINUTES)
         .until(() -> !engine.transactions().table().running(deleter.id()));
-    Transaction reader = begin(engine);
-    assertThat(Fixture.lockedIds(engine, reader, 0)).isEmpty();
-    CompletableFuture<Void> answer = Fixture.later(reader::commit);
+    CompletableFuture<Void> answer = Fixture.later(prepare.apply(engine, begin(engine)));
     fileSystem.failAt(fileSystem.changes() + 1);
     power.complete(null);
     assertThatThrownBy(deletion::join).hasCauseInstanceOf(EngineException.StorageFailure.class);

@@ -100,7 +100,6 @@ record FlashbackStatement(SqlEngine engine, Session session) {
     if (transaction.id() != 0) {
       return tables.stream().mapToLong(t -> t.restoreRows(transaction, ReadMode.FOR_UPDATE)).sum();
     }
-    engine.engine().awaitVisibleCommits(transaction);
     Transaction snapshot = engine.engine().begin(IsolationLevel.REPEATABLE_READ, true);
     try {
       return tables.stream().mapToLong(t -> t.restoreRows(snapshot, ReadMode.SNAPSHOT)).sum();
