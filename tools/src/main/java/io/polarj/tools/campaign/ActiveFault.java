@@ -14,6 +14,14 @@ public interface ActiveFault {
   /** Removes the cause, as the environment or a service manager would. */
   void end() throws IOException;
 
+  /** Both faults, which end in the reverse order. */
+  default ActiveFault and(ActiveFault later) {
+    return () -> {
+      later.end();
+      end();
+    };
+  }
+
   /** The processes keep their sockets open, but do not respond. */
   static ActiveFault freeze(List<ProcessHandle> processes) {
     if (processes.stream().noneMatch(ProcessHandle::isAlive)) {

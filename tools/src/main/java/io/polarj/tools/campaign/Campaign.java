@@ -3,8 +3,6 @@ package io.polarj.tools.campaign;
 import io.polarj.server.config.StartException;
 import io.polarj.tools.site.Sandbox;
 import io.polarj.tools.support.ProcessorUse;
-import io.polarj.tools.support.Programs;
-import io.polarj.tools.support.Waits;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,8 +22,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Campaign {
-  private static final Duration THREAD_DUMP_TIME = Duration.ofSeconds(3);
-
   /** Adds the workloads, plays the rounds, and makes any further checks. */
   public interface Script {
     void run(Campaign campaign) throws IOException, SQLException;
@@ -49,7 +45,7 @@ public final class Campaign {
       script.run(campaign);
     } catch (IOException | SQLException | RuntimeException e) {
       StartException failure = new StartException(campaign.report(seed, e), e);
-      campaign.abandon(failure);
+      campaign.abandon(failure, e);
       throw failure;
     }
   }
@@ -60,12 +56,22 @@ public final class Campaign {
     return workload;
   }
 
-  /** Plays the rounds, stops the workloads, and runs their final checks. */
+  /** Plays the rounds, and then {@link #finish}es. */
   public void play(Stream<Round> rounds) throws IOException {
+    playSome(rounds);
+    finish();
+  }
+
+  /** Plays the rounds, and leaves the workloads running. */
+  public void playSome(Stream<Round> rounds) throws IOException {
     awaitProgress();
     for (Iterator<Round> each = rounds.iterator(); each.hasNext(); ) {
       play(each.next());
     }
+  }
+
+  /** Stops the workloads, and runs their final checks. */
+  public void finish() {
     begin("the final checks");
     List<Workload> all = List.copyOf(workloads);
     while (!workloads.isEmpty()) {
@@ -88,7 +94,7 @@ public final class Campaign {
       active.push(injector.inject(fault));
       workloads.forEach(workload -> workload.injected(round, fault));
     }
-    Waits.pause(round.hold());
+    injector.hold(round);
     workloads.forEach(workload -> workload.duringFaults(round));
     for (Fault fault : round.faults().reversed()) {
       active.pop().end();
@@ -130,9 +136,9 @@ public final class Campaign {
   }
 
   /** The dumps come first, because they show where the stuck cluster waits. */
-  private void abandon(StartException failure) {
+  private void abandon(StartException failure, Exception cause) {
     List<AutoCloseable> steps = new ArrayList<>();
-    steps.add(this::dumpThreads);
+    steps.add(() -> testbed.dumpThreads(cause));
     active.forEach(fault -> steps.add(fault::end));
     steps.addAll(workloads.reversed());
     for (AutoCloseable step : steps) {
@@ -141,14 +147,6 @@ public final class Campaign {
       } catch (Exception e) {
         failure.addSuppressed(e);
       }
-    }
-  }
-
-  private void dumpThreads() {
-    List<ProcessHandle> processes = testbed.processes();
-    if (!processes.isEmpty()) {
-      Programs.signal("QUIT", processes);
-      Waits.pause(THREAD_DUMP_TIME);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.polarj.tools.campaign.Round.Role;
 import io.polarj.tools.campaign.Round.Victim;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Deals one endless sequence of rounds, which the seed determines. Every fault leads a round before
- * any leads another. Not thread-safe.
+ * Deals one endless sequence of rounds, which the seed determines. Except in {@link #chained},
+ * every fault leads a round before any leads another. Not thread-safe.
  */
 @NullMarked
 public final class FaultDeck {
@@ -37,7 +38,7 @@ public final class FaultDeck {
   }
 
   /** {@code roles}: those that have a process of their own. */
-  public FaultDeck(Set<Fault> allowed, List<Role> roles, long seed) {
+  public FaultDeck(Collection<Fault> allowed, List<Role> roles, long seed) {
     this.allowed = allowed.stream().sorted().toList();
     this.roles = roles;
     random = new Random(seed);
@@ -57,6 +58,20 @@ public final class FaultDeck {
   /** Faults with other targets join each round's leader at random. */
   public Stream<Round> overlapping() {
     return deal(_ -> join(nextLeader()));
+  }
+
+  /**
+   * Draws each fault independently, so one that is allowed twice comes twice as often. In three
+   * cases of ten, a further fault follows in the same round.
+   */
+  public Stream<Round> chained() {
+    return deal(_ -> {
+      List<Fault> faults = new ArrayList<>();
+      do {
+        faults.add(pick(allowed));
+      } while (random.nextInt(10) < 3);
+      return faults;
+    });
   }
 
   private Stream<Round> deal(IntFunction<List<Fault>> faults) {

@@ -1,165 +1,107 @@
 package io.polarj.tools.campaign;
 
-import io.polarj.platform.disk.Directories;
-import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
-import io.polarj.proxy.LinkSockets;
-import io.polarj.server.cluster.TopologyConnection;
-import io.polarj.server.command.RemoteCtrl;
-import io.polarj.server.config.ClusterIdentity;
+import io.polarj.tools.campaign.HostControl.RoleProcess;
 import io.polarj.tools.campaign.Round.Role;
-import io.polarj.tools.site.Site;
-import io.polarj.tools.site.SiteHost;
-import io.polarj.tools.support.Programs;
 import io.polarj.tools.support.Waits;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
-/** Injects one round's faults of the network and of processes into a healthy site. */
+/**
+ * The faults of the network and of processes, for real and simulated hosts.
+ *
+ * @param others the cluster's hosts without the victim
+ * @param link the path that {@link Fault#DROP_LINK} cuts
+ */
 @NullMarked
-final class HostFaults implements Testbed.Injector {
+public record HostFaults<H>(
+    HostControl<H> control, Round round, H victim, List<H> others, Link<H> link) {
   private static final int ALL_PERCENT = 100;
-  private static final Duration LINK_FAULT_STEP = Duration.ofSeconds(1);
 
-  private final Site site;
-  private final Round round;
-  private final SiteHost primary;
-  private final SiteHost polarCtrl;
-  private final SiteHost victim;
-  private final List<SiteHost> others;
+  /** Long enough to include a checkpoint. */
+  private static final Duration UNHEARD = Duration.ofSeconds(2);
 
-  HostFaults(Site site, Round round) {
-    this.site = site;
-    this.round = round;
-    primary = site.primary(site.hosts().getFirst());
-    polarCtrl = site.activePolarCtrl(primary);
-    boolean needsPrimary = round.has(Fault.BREAK_LINKS) || round.has(Fault.KILL_SUCCESSOR);
-    victim =
-        switch (needsPrimary ? Round.Victim.PRIMARY : round.victim()) {
-          case PRIMARY -> primary;
-          case ACTIVE_POLARCTRL -> polarCtrl;
-          case REPLICA -> site.others(primary).get(round.peer());
-        };
-    others = site.others(victim);
+  /** The packets from each sender to each receiver. */
+  public record Link<H>(List<H> senders, List<H> receivers) {
+    public Link<H> reversed() {
+      return new Link<>(receivers, senders);
+    }
+
+    public boolean touches(H host) {
+      return senders.contains(host) || receivers.contains(host);
+    }
+
+    @Override
+    public String toString() {
+      return "from " + senders + " to " + receivers;
+    }
   }
 
-  SiteHost victim() {
-    return victim;
-  }
-
-  /** The hosts whose own clients must be served while the faults last. */
-  List<SiteHost> bystanders() {
-    return round.has(Fault.DROP_LINK) ? List.of(others.get(1 - round.peer())) : others;
-  }
-
-  @Override
-  public void awaitRecovery() {
-    victim.awaitReady();
-    site.awaitHealthy(bystanders().getFirst());
-  }
-
-  @Override
-  public ActiveFault inject(Fault fault) throws IOException {
+  public ActiveFault inject(Fault fault) {
+    Link<H> outgoing = new Link<>(List.of(victim), others);
     return switch (fault) {
-      case IDLE, GROWTH -> ActiveFault.ENDS_BY_ITSELF;
-      case DROP_OUTGOING -> drop(others, List.of(), ALL_PERCENT);
-      case DROP_INCOMING -> drop(List.of(), others, ALL_PERCENT);
-      case DROP_LINK -> drop(List.of(others.get(round.peer())), List.of(), ALL_PERCENT);
-      case PACKET_LOSS -> drop(others, others, round.lossPercent());
-      case BREAK_LINKS -> breakLinks();
-      case KILL_ROLE -> killRole();
+      case IDLE, GROWTH -> ActiveFault.ENDS_BY_ITSELF; // The workloads play these.
+      case DROP_OUTGOING -> drop(outgoing, ALL_PERCENT);
+      case DROP_INCOMING -> drop(outgoing.reversed(), ALL_PERCENT);
+      case DROP_LINK -> drop(link, ALL_PERCENT);
+      case PACKET_LOSS ->
+          drop(outgoing, round.lossPercent()).and(drop(outgoing.reversed(), round.lossPercent()));
+      case BREAK_LINKS -> {
+        ActiveFault dropped = dropReplies();
+        control.breakLinks(victim, others);
+        yield dropped;
+      }
+      case KILL -> process(Role.NODE).kill();
+      case KILLED_SERVER -> process(Role.CHUNKSERVER).kill();
+      case KILLED_POLARCTRL -> process(Role.POLARCTRL).kill();
+      case KILL_PROXY -> process(Role.PROXY).kill();
+      case KILL_ROLE -> process(round.role()).kill();
+      case KILL_UNHEARD_NODE -> {
+        ActiveFault dropped = dropReplies();
+        Waits.pause(UNHEARD);
+        yield dropped.and(process(Role.NODE).kill());
+      }
       case KILL_SUCCESSOR -> killSuccessor();
-      case KILL_HOST -> {
-        victim.lose();
-        yield victim::start;
-      }
-      case FREEZE_ROLE -> ActiveFault.freeze(List.of(process(round.role())));
-      case FREEZE_HOST -> ActiveFault.freeze(victim.processes());
-      case RESTART -> {
-        victim.stop();
-        yield victim::start;
-      }
-      case REPLACE -> replace();
-      default -> throw new IllegalArgumentException(fault + " is not a fault of three hosts");
+      case KILL_HOST -> control.cutPower(victim);
+      case FREEZE -> process(Role.NODE).freeze();
+      case FREEZE_ROLE -> process(round.role()).freeze();
+      case FREEZE_HOST -> control.freeze(victim);
+      default -> throw new IllegalArgumentException(fault + " is not a fault of these hosts");
     };
   }
 
-  /** Drops the victim's packets to the receivers, and the senders' packets to the victim. */
-  private ActiveFault drop(List<SiteHost> receivers, List<SiteHost> senders, int percent) {
-    receivers.forEach(receiver -> receiver.dropFrom(victim, percent));
-    senders.forEach(sender -> victim.dropFrom(sender, percent));
-    return () -> site.hosts().forEach(SiteHost::receiveAll);
+  private RoleProcess process(Role role) {
+    return control.process(victim, role);
   }
 
-  private ActiveFault breakLinks() {
-    int port = LinkSockets.port(ClusterIdentity.read(victim.data()).announcer());
-    others.forEach(host -> host.dropFromPort(victim, port));
-    Waits.pause(LINK_FAULT_STEP);
-    others.forEach(host -> victim.resetConnections(host, port));
-    others.forEach(SiteHost::receiveAll);
-    Waits.pause(LINK_FAULT_STEP);
-    victim.receiveAll();
-    return ActiveFault.ENDS_BY_ITSELF;
+  private ActiveFault drop(Link<H> path, int percent) {
+    ActiveFault all = ActiveFault.ENDS_BY_ITSELF;
+    for (H sender : path.senders()) {
+      for (H receiver : path.receivers()) {
+        all = all.and(control.drop(sender, receiver, percent));
+      }
+    }
+    return all;
   }
 
+  private ActiveFault dropReplies() {
+    return others.stream()
+        .map(receiver -> control.dropReplies(victim, receiver))
+        .reduce(ActiveFault.ENDS_BY_ITSELF, ActiveFault::and);
+  }
+
+  /** The nodes are looked up first, so that the second kill can meet the promotion. */
   private ActiveFault killSuccessor() {
-    Map<String, ProcessHandle> nodes = new HashMap<>();
-    others.forEach(host -> nodes.put(host.node(), host.role("primary", "replica")));
-    try (TopologyConnection topology = RemoteCtrl.topology(bystanders().getFirst().data())) {
-      topology.await(_ -> true, Waits.LIMIT, "PolarCtrl did not answer");
-      process(Role.NODE).destroyForcibly();
-      TopologyView elected =
-          topology.await(
-              view ->
-                  nodes.containsKey(view.topology().appointment().node())
-                      && (round.number() % 2 == 1 || view.servingPrimary().isPresent()),
-              Waits.LIMIT,
-              "no successor was elected");
-      Objects.requireNonNull(nodes.get(elected.topology().appointment().node())).destroyForcibly();
-    }
-    return ActiveFault.ENDS_BY_ITSELF;
-  }
-
-  /** The supervisor restarts a role. For the supervisor itself, this plays the service manager. */
-  private ActiveFault killRole() {
-    Programs.signal("KILL", process(round.role()).pid());
-    if (round.role() != Role.SUPERVISOR) {
-      return ActiveFault.ENDS_BY_ITSELF;
-    }
-    return () -> {
-      victim.awaitNoProcess();
-      victim.start();
-    };
-  }
-
-  private ActiveFault replace() throws IOException {
-    victim.lose();
-    Files.move(
-        victim.data().resolve("log"),
-        site.root().resolve(victim + "-log-until-round-" + round.number()));
-    Directories.delete(victim.data());
-    site.install(List.of(victim));
-    return () -> victim.start("--replace");
-  }
-
-  private ProcessHandle process(Role role) {
-    return switch (role) {
-      case NODE -> victim.role("primary", "replica");
-      case CHUNKSERVER -> victim.role("chunkserver");
-      case POLARCTRL -> victim.role("polarctrl");
-      case PROXY -> victim.role("proxy");
-      case SUPERVISOR -> victim.supervisor();
-    };
-  }
-
-  @Override
-  public String toString() {
-    String link = round.has(Fault.DROP_LINK) ? " towards " + others.get(round.peer()) : "";
-    return "%s%s (primary %s, PolarCtrl %s)".formatted(victim, link, primary, polarCtrl);
+    Map<H, RoleProcess> nodes = new HashMap<>();
+    others.forEach(host -> nodes.put(host, control.process(host, Role.NODE)));
+    List<ActiveFault> kills = new ArrayList<>();
+    control
+        .successorAfter(() -> kills.add(process(Role.NODE).kill()), others, round.number() % 2 == 0)
+        .map(nodes::get)
+        .ifPresent(successor -> kills.add(successor.kill()));
+    return kills.stream().reduce(ActiveFault.ENDS_BY_ITSELF, ActiveFault::and);
   }
 }

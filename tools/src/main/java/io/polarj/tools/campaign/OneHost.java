@@ -106,8 +106,8 @@ public final class OneHost implements Testbed, AutoCloseable {
   }
 
   @Override
-  public List<ProcessHandle> processes() {
-    return host.processes();
+  public void dumpThreads(Throwable failure) {
+    Testbed.dumpThreadsOf(host.processes());
   }
 
   @Override

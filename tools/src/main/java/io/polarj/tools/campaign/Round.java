@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * The faults that overlap in one round, and the seed's choices for them.
  *
  * @param number counts from 1
- * @param victim the one host of three that all faults hit, so that a majority remains
+ * @param victim the one real host of three that all faults hit, so that a majority remains
  * @param role the process that a fault of one role hits
  * @param peer chooses between two hosts that qualify: 0 or 1
  * @param idle the length of an idle period

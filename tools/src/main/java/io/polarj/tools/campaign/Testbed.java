@@ -1,15 +1,26 @@
 package io.polarj.tools.campaign;
 
+import io.polarj.tools.support.Programs;
+import io.polarj.tools.support.Waits;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** A cluster that a {@link Campaign} injects faults into. Only the campaign's thread calls it. */
+/**
+ * A real or simulated cluster that a {@link Campaign} injects faults into. Only the campaign's
+ * thread calls it.
+ */
 @NullMarked
 public interface Testbed {
   /** A round's faults, once their victims are chosen. Its {@code toString} names the victims. */
   interface Injector {
     ActiveFault inject(Fault fault) throws IOException;
+
+    /** Lets the injected faults last for their minimum time. */
+    default void hold(Round round) {
+      Waits.pause(round.hold());
+    }
 
     /** Waits until the cluster is healthy again, without helping it. */
     void awaitRecovery();
@@ -20,5 +31,14 @@ public interface Testbed {
 
   Injector chooseVictims(Round round);
 
-  List<ProcessHandle> processes();
+  /** Records where the cluster waits after a failure, before any fault or client has ended. */
+  void dumpThreads(Throwable failure);
+
+  /** Leaves a thread dump in the log of each process. */
+  static void dumpThreadsOf(List<ProcessHandle> processes) {
+    if (!processes.isEmpty()) {
+      Programs.signal("QUIT", processes);
+      Waits.pause(Duration.ofSeconds(3));
+    }
+  }
 }

@@ -5,10 +5,10 @@ import io.polarj.tools.site.SiteHost;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** A cluster on a {@link Site}, which ends with its sandbox. */
 @NullMarked
@@ -21,7 +21,7 @@ public final class ThreeHosts implements Testbed {
   private final boolean processes;
   private final String settings;
   private List<SiteHost> bystanders = List.of();
-  private @Nullable SiteHost victim;
+  private volatile Optional<String> doomedProxy = Optional.empty();
 
   /** {@code settings} has one on each line. */
   public ThreeHosts(Site site, boolean processes, String settings) {
@@ -60,21 +60,27 @@ public final class ThreeHosts implements Testbed {
     return bystanders;
   }
 
-  /** Whether the current round's faults hit this host. */
-  public boolean isVictim(SiteHost host) {
-    return host.equals(victim);
+  /** Whether the address is that of a bystander. */
+  public boolean isUnaffected(String address) {
+    return bystanders.stream().anyMatch(host -> host.address().equals(address));
+  }
+
+  /** Whether the current round's faults can end the proxy at this address. Thread-safe. */
+  public boolean mayEndProxy(String address) {
+    return doomedProxy.filter(address::equals).isPresent();
   }
 
   @Override
   public Injector chooseVictims(Round round) {
-    HostFaults faults = new HostFaults(site, round);
+    SiteFaults faults = new SiteFaults(site, round);
     bystanders = faults.bystanders();
-    victim = faults.victim();
+    doomedProxy = Optional.of(faults.victim().address()).filter(_ -> round.mayEndProxy());
     return faults;
   }
 
   @Override
-  public List<ProcessHandle> processes() {
-    return site.hosts().stream().flatMap(host -> host.processes().stream()).toList();
+  public void dumpThreads(Throwable failure) {
+    Testbed.dumpThreadsOf(
+        site.hosts().stream().flatMap(host -> host.processes().stream()).toList());
   }
 }

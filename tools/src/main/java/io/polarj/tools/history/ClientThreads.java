@@ -13,24 +13,29 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * JDBC clients that each repeat an operation on a thread of their own, and reconnect after errors.
- * One thread starts, suspends and closes them.
+ * Any other exception ends its client, and fails each later wait. One thread starts, suspends and
+ * closes them.
  */
 @NullMarked
 public final class ClientThreads implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClientThreads.class);
   private static final Duration MIN_RECONNECT_DELAY = Duration.ofMillis(20);
+  private static final Duration POLL = Duration.ofMillis(10);
 
   public interface Operation {
     void run() throws SQLException;
   }
 
-  public interface Workload {
+  public interface Activity {
     /** Prepares a new connection, and returns the operation to repeat on it. */
     Operation open(Statement statement) throws SQLException;
   }
@@ -46,26 +51,27 @@ public final class ClientThreads implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
   private final List<Client> clients = new ArrayList<>();
   private final Set<Client> busy = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable StartException failure;
   private volatile boolean suspended;
   private volatile boolean closed;
 
   /** Clients with the same label share the counts of their errors. */
-  public Client start(String label, SqlPort port, Duration thinkTime, Workload workload) {
+  public Client start(String label, SqlPort port, Duration thinkTime, Activity activity) {
     Client client = new Client(label, port, new Progress(System.nanoTime()));
     clients.add(client);
     threads.add(
         Thread.ofPlatform()
             .daemon()
             .name(client.toString())
-            .start(() -> run(client, thinkTime, workload)));
+            .start(() -> run(client, thinkTime, activity)));
     return client;
   }
 
-  private void run(Client client, Duration thinkTime, Workload workload) {
+  private void run(Client client, Duration thinkTime, Activity activity) {
     while (!closed) {
       try (Connection connection = client.port().connect();
           Statement statement = connection.createStatement()) {
-        Operation operation = workload.open(statement);
+        Operation operation = activity.open(statement);
         while (!closed) {
           runUnlessSuspended(client, operation);
           LockSupport.parkNanos(thinkTime.toNanos());
@@ -75,6 +81,9 @@ public final class ClientThreads implements AutoCloseable {
         errors.merge(client.label() + ": " + error, 1L, Long::sum);
         LOG.debug("{} failed", client, e);
         LockSupport.parkNanos(Math.max(MIN_RECONNECT_DELAY.toNanos(), thinkTime.toNanos()));
+      } catch (RuntimeException e) {
+        failure = new StartException(client + " has failed: " + e, e);
+        throw e;
       }
     }
   }
@@ -95,10 +104,26 @@ public final class ClientThreads implements AutoCloseable {
 
   /** Waits until each of these clients has begun and completed another operation. */
   public void awaitProgress(List<Client> some) {
+    awaitProgress(some, Waits.LIMIT);
+  }
+
+  void awaitProgress(List<Client> some, Duration limit) {
     long since = System.nanoTime();
-    Waits.until(
+    await(
+        limit,
         () -> "no progress of %s; client errors: %s".formatted(stalled(some, since), errors),
         () -> stalled(some, since).isEmpty());
+  }
+
+  private void await(Duration limit, Supplier<String> otherwise, BooleanSupplier condition) {
+    Waits.within(limit, otherwise, POLL, () -> failure != null || condition.getAsBoolean());
+    requireNoFailure();
+  }
+
+  private void requireNoFailure() {
+    if (failure != null) {
+      throw failure;
+    }
   }
 
   private static List<Client> stalled(List<Client> some, long sinceNanos) {
@@ -113,13 +138,17 @@ public final class ClientThreads implements AutoCloseable {
   /** Returns when no operation runs. The connections stay open. */
   public void suspend() {
     suspended = true;
-    Waits.until(() -> "no reply for " + busy, busy::isEmpty);
+    await(Waits.LIMIT, () -> "no reply for " + busy, busy::isEmpty);
   }
 
   /** Pauses are measured from here on. */
   public void resume() {
-    clients.forEach(client -> client.progress().restart(System.nanoTime()));
+    restartPauses();
     suspended = false;
+  }
+
+  void restartPauses() {
+    clients.forEach(client -> client.progress().restart(System.nanoTime()));
   }
 
   public List<Client> all() {
@@ -143,5 +172,6 @@ public final class ClientThreads implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted while the clients were stopping", e);
     }
+    requireNoFailure();
   }
 }

@@ -26,30 +26,29 @@ import org.jspecify.annotations.NullMarked;
  * restores it from the scheduled backups.
  */
 @NullMarked
-record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive archive) {
+record FinalChecks(
+    Site site, ListAppendClients clients, Counters counters, VolumeFiller filler, Archive archive) {
   private static final List<Integer> WRITABLE_PORTS = List.of(Site.PORT, Site.PROXY_PORT);
   private static final List<Integer> READ_ONLY_PORTS = List.of(Site.PORT + 1, Site.PORT + 2);
 
   void run(boolean standby) throws IOException, SQLException {
     long startNanos = System.nanoTime();
-    Map<Long, List<Long>> lists = clients.lists().check();
-    for (SiteHost host : site.hosts()) {
-      for (int port : WRITABLE_PORTS) {
-        checkPort(clients.port(host, port), /* readOnly= */ false, lists);
-      }
-      for (int port : READ_ONLY_PORTS) {
-        checkPort(clients.port(host, port), /* readOnly= */ true, lists);
-      }
+    Map<Long, List<Long>> lists = clients.check();
+    for (int number : WRITABLE_PORTS) {
+      ports(number).forEach(port -> checkPort(port, /* readOnly= */ false, lists));
+    }
+    for (int number : READ_ONLY_PORTS) {
+      ports(number).forEach(port -> checkPort(port, /* readOnly= */ true, lists));
     }
     SiteHost via = site.hosts().getFirst();
-    filler.check(clients.port(via, Site.PORT));
+    filler.check(ports(Site.PORT).getFirst());
     site.log("every port of every host has the same lists");
     awaitArchive(via.data(), startNanos);
     checkSnapshot(via.data());
 
     if (!standby) {
       site.hosts().forEach(SiteHost::lose);
-    } else if (!new StandbyPromotion(site, clients.counters()).run().equals(lists)) {
+    } else if (!new StandbyPromotion(site, counters).run().equals(lists)) {
       throw new StartException(
           "the lists of the promoted standby differ from those of the history");
     }
@@ -62,6 +61,10 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
       filler.check(SqlPort.local(Site.PORT));
     }
     site.log("the restored database equals its source");
+  }
+
+  private List<SqlPort> ports(int number) {
+    return SqlPort.on(site, site.hosts(), number);
   }
 
   static void checkPort(SqlPort port, boolean readOnly, Map<Long, List<Long>> lists) {
@@ -85,7 +88,7 @@ record FinalChecks(Site site, HostClients clients, VolumeFiller filler, Archive 
 
   /** Waits for the last redo, and for the backup that the faults may have delayed. */
   private void awaitArchive(Path data, long sinceNanos) {
-    long lsn = clients.lists().durableLsn();
+    long lsn = clients.durableLsn();
     try (TopologyConnection topology = RemoteCtrl.topology(data);
         StatusWatch status = new StatusWatch(data, topology)) {
       status.awaitArchived(lsn);

@@ -1,5 +1,8 @@
 package io.polarj.tools.history;
 
+import io.polarj.platform.random.RandomStream;
+import io.polarj.server.config.ClientKeys;
+import io.polarj.server.config.Settings;
 import io.polarj.server.log.LogSetup;
 import io.polarj.tools.campaign.Archive;
 import io.polarj.tools.campaign.Campaign;
@@ -74,14 +77,36 @@ final class HostCampaign implements Sandbox.Scenario {
 
   private static void play(Campaign campaign, ThreeHosts hosts, Archive archive, Options options)
       throws IOException, SQLException {
-    PauseLimit pauses = new PauseLimit(Duration.ofSeconds(options.maxPauseSeconds()));
+    PauseLimit pauses =
+        new PauseLimit(Duration.ofSeconds(options.maxPauseSeconds()), "--max-pause");
     VolumeFiller filler = campaign.add(new VolumeFiller(hosts));
-    HostClients clients =
+    Site site = hosts.site();
+    Duration think = Duration.ofMillis(options.thinkMillis());
+    ListAppendClients lists =
+        new ListAppendClients(
+            SqlPort.on(site, site.hosts(), Site.PORT).getFirst(), options.xengine());
+    ProxyClients clients =
         campaign.add(
-            new HostClients(
-                hosts, Duration.ofMillis(options.thinkMillis()), options.xengine(), pauses));
+            new ProxyClients(
+                lists,
+                SqlPort.on(site, site.hosts(), Site.PROXY_PORT),
+                proxy -> hosts.isUnaffected(proxy.host()),
+                ProxyClients.Pace.of(think),
+                pauses,
+                new RandomStream(options.seed())));
+    Counters counters =
+        clients.addCounters(
+            Settings.read(site.hosts().getFirst().data()).get(ClientKeys.PROXY_PRIMARY_WAIT),
+            proxy -> () -> hosts.mayEndProxy(proxy.host()));
+    clients.addTransactions();
+    clients.addIdleTransactions(/* mayFail= */ true);
+    SqlPort.on(site, site.hosts(), Site.PORT).forEach(port -> lists.writeToPrimary(port, think));
+    for (SqlPort replica : SqlPort.on(site, site.hosts(), Site.PORT + 1)) {
+      lists.readFrom("a replica", replica, think);
+      lists.readColumnsFrom("a replica", replica, think);
+    }
     if (options.instances() > 0) {
-      campaign.add(new HostInstances(hosts, options, pauses));
+      campaign.add(new HostInstances(campaign, hosts, options, pauses));
     }
     List<Role> roles = options.processes() ? List.of(Role.values()) : List.of(Role.SUPERVISOR);
     campaign.play(
@@ -89,10 +114,11 @@ final class HostCampaign implements Sandbox.Scenario {
             .overlapping()
             .limit(options.lastRound())
             .filter(round -> round.number() >= options.firstRound()));
-    new FinalChecks(hosts.site(), clients, filler, archive).run(options.standby());
+    counters.print();
+    new FinalChecks(site, lists, counters, filler, archive).run(options.standby());
     pauses.check();
     System.out.printf(
         "no anomalies in %d commits; the longest pause was %d ms%n",
-        clients.lists().commits(), pauses.longest().toMillis());
+        lists.commits(), pauses.longest().toMillis());
   }
 }

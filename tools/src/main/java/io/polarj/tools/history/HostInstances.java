@@ -1,11 +1,12 @@
 package io.polarj.tools.history;
 
+import io.polarj.platform.random.RandomStream;
 import io.polarj.server.config.StartException;
+import io.polarj.tools.campaign.Campaign;
 import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.campaign.Round;
 import io.polarj.tools.campaign.ThreeHosts;
 import io.polarj.tools.campaign.Workload;
-import io.polarj.tools.history.ClientThreads.Client;
 import io.polarj.tools.site.Site;
 import io.polarj.tools.site.SiteHost;
 import java.sql.SQLException;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,10 +29,8 @@ final class HostInstances implements Workload {
   /** The markers are read this many times less often than the lists. */
   private static final int MARKER_SLOWDOWN = 5;
 
-  private record Tenant(MarkedInstance instance, ListAppendClients lists, List<Client> probes) {}
+  private record Tenant(MarkedInstance instance, ProxyClients clients) {}
 
-  private final ThreeHosts hosts;
-  private final PauseLimit pauses;
   private final List<Tenant> tenants = new ArrayList<>();
 
   /** The default instance is the last. */
@@ -42,9 +40,9 @@ final class HostInstances implements Workload {
   private final ClientThreads markers = new ClientThreads();
   private final Set<String> findings = new ConcurrentSkipListSet<>();
 
-  HostInstances(ThreeHosts hosts, HostCampaign.Options options, PauseLimit pauses) {
-    this.hosts = hosts;
-    this.pauses = pauses;
+  /** Adds the clients of each instance to the campaign. */
+  HostInstances(
+      Campaign campaign, ThreeHosts hosts, HostCampaign.Options options, PauseLimit pauses) {
     Site site = hosts.site();
     for (int i = 0; i < options.instances(); i++) {
       List<SiteHost> two = site.others(site.hosts().get(i % site.hosts().size()));
@@ -54,7 +52,22 @@ final class HostInstances implements Workload {
       site.log("instance " + instances.getLast().name() + " serves on " + two);
     }
     Duration thinkTime = Duration.ofMillis(options.thinkMillis());
-    instances.forEach(instance -> tenants.add(start(instance, thinkTime, options.xengine())));
+    for (MarkedInstance instance : instances) {
+      ListAppendClients lists =
+          new ListAppendClients(instance.primaryPorts().getFirst(), options.xengine());
+      ProxyClients clients =
+          campaign.add(
+              new ProxyClients(
+                  lists,
+                  instance.proxies(),
+                  proxy -> hosts.isUnaffected(proxy.host()),
+                  ProxyClients.Pace.of(thinkTime),
+                  pauses,
+                  new RandomStream(options.seed()).split(instance.name())));
+      instance.primaryPorts().forEach(port -> lists.writeToPrimary(port, thinkTime));
+      lists.readFrom("a replica", instance.readPorts().getFirst(), thinkTime);
+      tenants.add(new Tenant(instance, clients));
+    }
     instances.add(MarkedInstance.ofDefault(site));
     killable = options.processes() ? instances.size() : tenants.size();
     for (MarkedInstance instance : instances) {
@@ -68,19 +81,6 @@ final class HostInstances implements Workload {
     }
   }
 
-  private static Tenant start(MarkedInstance instance, Duration thinkTime, boolean lsm) {
-    ListAppendClients lists = new ListAppendClients(instance.primaryPorts().getFirst(), lsm);
-    instance.primaryPorts().forEach(port -> lists.writeToPrimary(port, thinkTime));
-    lists.readFrom("a replica", instance.readPorts().getFirst(), thinkTime);
-    List<Client> probes = new ArrayList<>();
-    for (SqlPort proxy : instance.proxies()) {
-      lists.writeToProxy(proxy, thinkTime);
-      probes.add(lists.probe(proxy, thinkTime));
-      probes.addAll(lists.readFrom("a proxy", proxy, thinkTime));
-    }
-    return new Tenant(instance, lists, probes);
-  }
-
   private void checkMarker(MarkedInstance instance, SqlPort port, Statement statement)
       throws SQLException {
     String marker = MarkedInstance.marker(statement);
@@ -89,53 +89,32 @@ final class HostInstances implements Workload {
     }
   }
 
-  private Stream<ClientThreads> threads() {
-    return Stream.concat(Stream.of(markers), tenants.stream().map(each -> each.lists.threads()));
-  }
-
   @Override
   public void beforeFaults(Round round) {
-    threads().forEach(round.has(Fault.IDLE) ? ClientThreads::suspend : ClientThreads::resume);
-  }
-
-  @Override
-  public void injected(Round round, Fault fault) {
-    if (round.has(Fault.IDLE) && fault == round.faults().getLast()) {
-      threads().forEach(ClientThreads::resume);
+    if (round.has(Fault.IDLE)) {
+      markers.suspend();
     }
   }
 
   @Override
-  public void duringFaults(Round round) {
-    tenants.forEach(tenant -> tenant.lists.threads().awaitProgress(unaffected(tenant)));
-  }
-
-  private List<Client> unaffected(Tenant tenant) {
-    List<String> addresses = hosts.bystanders().stream().map(SiteHost::address).toList();
-    return tenant.probes.stream()
-        .filter(client -> addresses.contains(client.port().host()))
-        .toList();
+  public void injected(Round round, Fault fault) {
+    if (fault == round.faults().getLast()) {
+      markers.resume();
+    }
   }
 
   @Override
   public void awaitProgress() {
     instances.forEach(MarkedInstance::awaitHealthy);
-    threads().forEach(threads -> threads.awaitProgress(threads.all()));
+    markers.awaitProgress(markers.all());
   }
 
   @Override
   public void checkRound(Round round) {
-    for (Tenant tenant : tenants) {
-      for (Client client : unaffected(tenant)) {
-        pauses.record(
-            round.number(), client.progress().longestPause(System.nanoTime()), client.toString());
-      }
-    }
     MarkedInstance victim = instances.get((round.number() - 1) % killable);
     killPrimaryBesideWitnesses(victim);
     awaitProgress();
-    threads().forEach(ClientThreads::suspend);
-    tenants.forEach(tenant -> tenant.lists.check());
+    tenants.forEach(tenant -> tenant.clients.check());
     if (!findings.isEmpty()) {
       throw new StartException(String.join("\n", findings));
     }
@@ -172,21 +151,20 @@ final class HostInstances implements Workload {
 
   @Override
   public void close() {
-    threads().forEach(ClientThreads::close);
+    markers.close();
   }
 
   @Override
   public void finish() {
     for (Tenant tenant : tenants) {
-      Map<Long, List<Long>> lists = tenant.lists.check();
+      Map<Long, List<Long>> lists = tenant.clients.lists().check();
       for (SqlPort port : tenant.instance.ports()) {
         FinalChecks.checkPort(port, tenant.instance.readPorts().contains(port), lists);
       }
       FinalChecks.checkSnapshot(tenant.instance.data());
-      tenant.lists.printErrors();
       System.out.printf(
           "instance %s: no anomalies in %d commits%n",
-          tenant.instance.name(), tenant.lists.commits());
+          tenant.instance.name(), tenant.clients.lists().commits());
     }
   }
 }

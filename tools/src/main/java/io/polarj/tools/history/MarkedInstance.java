@@ -62,20 +62,14 @@ record MarkedInstance(
             site,
             name,
             hosts,
-            ports(site, site.hosts(), port),
-            ports(site, site.hosts(), port + 1),
-            ports(site, hosts, proxyPort));
+            SqlPort.on(site, site.hosts(), port),
+            SqlPort.on(site, site.hosts(), port + 1),
+            SqlPort.on(site, hosts, proxyPort));
     SqlPort primary = instance.primaryPorts.getFirst();
     primary.execute("CREATE DATABASE IF NOT EXISTS trial");
     primary.execute("CREATE TABLE IF NOT EXISTS trial.marker (id INT PRIMARY KEY, name TEXT)");
     primary.execute("REPLACE INTO trial.marker VALUES (1, '" + name + "')");
     return instance;
-  }
-
-  private static List<SqlPort> ports(Site site, List<SiteHost> hosts, int port) {
-    return hosts.stream()
-        .map(host -> new SqlPort(host.address(), port, site.rootPassword()))
-        .toList();
   }
 
   List<SqlPort> ports() {

@@ -7,14 +7,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A row that one client increments through a proxy, with autocommit and in transactions in turn.
  */
 @NullMarked
-public final class ProxyCounter {
+final class ProxyCounter {
   private final String row;
   private final CounterChecker checker;
 
@@ -23,23 +22,25 @@ public final class ProxyCounter {
   private boolean autocommit;
   private BooleanSupplier proxyMayEnd = () -> false;
 
-  /** Creates the row. {@code findings} receives each violation of P1. */
-  public ProxyCounter(
-      SqlPort primary, String host, Duration primaryWait, Consumer<String> findings) {
-    row = "host = '" + host + "'";
+  /** Creates the row. A violation of P1 is an {@link Anomaly}. */
+  ProxyCounter(SqlPort proxy, Duration primaryWait) {
+    row = "proxy = '" + proxy + "'";
     checker =
         new CounterChecker(
-            primaryWait, finding -> findings.accept("the counter of " + host + ": " + finding));
-    primary.execute(
-        "CREATE TABLE IF NOT EXISTS trial.counter (host VARCHAR(64) PRIMARY KEY, connection BIGINT, n BIGINT)");
-    primary.execute("INSERT IGNORE INTO trial.counter VALUES ('" + host + "', 0, 0)");
+            primaryWait,
+            finding -> {
+              throw new Anomaly("the counter at " + proxy + ": " + finding);
+            });
+    proxy.execute(
+        "CREATE TABLE IF NOT EXISTS trial.counter (proxy VARCHAR(64) PRIMARY KEY, connection BIGINT, n BIGINT)");
+    proxy.execute("INSERT IGNORE INTO trial.counter VALUES ('" + proxy + "', 0, 0)");
   }
 
   /**
    * The row names its connection, so that a late command of an earlier one changes nothing. {@code
    * mayEnd} tells whether a fault excuses the loss of this connection.
    */
-  public Operation increments(Statement statement, BooleanSupplier mayEnd) throws SQLException {
+  Operation increments(Statement statement, BooleanSupplier mayEnd) throws SQLException {
     proxyMayEnd = mayEnd;
     connection++;
     statement.execute(

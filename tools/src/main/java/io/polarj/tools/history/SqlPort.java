@@ -1,12 +1,15 @@
 package io.polarj.tools.history;
 
 import io.polarj.server.config.StartException;
+import io.polarj.tools.site.Site;
+import io.polarj.tools.site.SiteHost;
 import io.polarj.tools.support.Waits;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** A client port of a cluster, with root's password. */
@@ -14,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 public record SqlPort(String host, int port, String password) {
   /** A lost host closes no connections, so only its missing keepalive replies show the loss. */
   private static final String KEEPALIVE = "?tcpKeepIdle=3&tcpKeepInterval=1&tcpKeepCount=5";
+
+  /** Lets clients use the binary protocol, and commands with several statements. */
+  private static final String PROTOCOL = "&useServerPrepStmts=true&allowMultiQueries=true";
 
   public interface Work<T> {
     T run(Statement statement) throws SQLException;
@@ -23,10 +29,16 @@ public record SqlPort(String host, int port, String password) {
     return new SqlPort("127.0.0.1", port, "");
   }
 
+  /** One port on each of these hosts. */
+  static List<SqlPort> on(Site site, List<SiteHost> hosts, int port) {
+    String password = site.rootPassword();
+    return hosts.stream().map(host -> new SqlPort(host.address(), port, password)).toList();
+  }
+
   /** Sets no socket timeout: the cluster must release the clients of a frozen primary itself. */
   Connection connect() throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:mariadb://" + this + "/" + KEEPALIVE, "root", password);
+        "jdbc:mariadb://" + this + "/" + KEEPALIVE + PROTOCOL, "root", password);
   }
 
   Connection connectWithDeadline() throws SQLException {
@@ -56,12 +68,14 @@ public record SqlPort(String host, int port, String password) {
 
   /** The number in the last column of a query's first row. */
   long number(String query) {
-    return retry(statement -> {
-      try (ResultSet row = statement.executeQuery(query)) {
-        row.next();
-        return row.getLong(row.getMetaData().getColumnCount());
-      }
-    });
+    return retry(statement -> number(statement, query));
+  }
+
+  static long number(Statement statement, String query) throws SQLException {
+    try (ResultSet row = statement.executeQuery(query)) {
+      row.next();
+      return row.getLong(row.getMetaData().getColumnCount());
+    }
   }
 
   @Override

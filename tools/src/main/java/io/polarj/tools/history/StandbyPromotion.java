@@ -34,7 +34,7 @@ import org.jspecify.annotations.NullMarked;
  * acknowledged increment, and its proxy must keep a connection from before the promotion.
  */
 @NullMarked
-record StandbyPromotion(Site site, HostCounters counters) {
+record StandbyPromotion(Site site, Counters counters) {
   private static final Duration THINK_TIME = Duration.ofMillis(1);
 
   /** Returns the lists of the promoted standby. */
@@ -73,8 +73,7 @@ record StandbyPromotion(Site site, HostCounters counters) {
 
   private void loseAllHosts() {
     try (ClientThreads threads = new ClientThreads()) {
-      counters.excuse(site.hosts());
-      counters.start(threads, THINK_TIME);
+      counters.start(threads, THINK_TIME, _ -> () -> true);
       threads.awaitProgress(threads.all());
       site.hosts().forEach(SiteHost::lose);
       site.hosts().forEach(SiteHost::plugIn); // Otherwise a client would retransmit for minutes.

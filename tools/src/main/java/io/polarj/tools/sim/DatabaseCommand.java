@@ -1,6 +1,6 @@
 package io.polarj.tools.sim;
 
-import io.polarj.tools.sim.cluster.Fault;
+import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.sim.cluster.Layout;
 import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
@@ -9,7 +9,9 @@ import io.polarj.tools.sim.coverage.BranchCoverage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -19,11 +21,13 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code polarj sim database}. Its exit codes are those of {@code polarj sim}. */
 @Command(
@@ -35,6 +39,26 @@ import picocli.CommandLine.Spec;
 public final class DatabaseCommand {
   private static final int FAILED = 1;
   private static final int NOT_DETERMINISTIC = 3;
+
+  /** The names of the faults that a simulated cluster offers. */
+  static final class FaultNames implements Iterable<String>, ITypeConverter<Fault> {
+    @Override
+    public Iterator<String> iterator() {
+      return Plan.FAULTS.stream().map(Fault::toString).iterator();
+    }
+
+    /** Also accepts the spelling of an enum constant. */
+    @Override
+    public Fault convert(String text) {
+      String name = text.toLowerCase(Locale.ROOT).replace('_', '-');
+      return Plan.FAULTS.stream()
+          .filter(fault -> fault.isNamed(name))
+          .findAny()
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "'" + text + "' is not a fault; choose from " + Plan.FAULTS));
+    }
+  }
 
   /** The options that decide a run. */
   static final class PlanOptions {
@@ -51,6 +75,8 @@ public final class DatabaseCommand {
         names = "--faults",
         split = ",",
         paramLabel = "FAULT",
+        converter = FaultNames.class,
+        completionCandidates = FaultNames.class,
         showDefaultValue = Visibility.NEVER,
         description = "Only these faults, from: ${COMPLETION-CANDIDATES}. Default: all.")
     private List<Fault> faults = new ArrayList<>();

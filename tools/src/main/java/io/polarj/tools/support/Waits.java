@@ -36,6 +36,14 @@ public final class Waits {
     }
   }
 
+  /** Returns whether the condition has held within the limit. */
+  public static boolean atMost(Duration limit, Duration poll, BooleanSupplier condition) {
+    long end = System.nanoTime() + limit.toNanos();
+    until(
+        () -> "interrupted", poll, () -> condition.getAsBoolean() || System.nanoTime() - end >= 0);
+    return condition.getAsBoolean();
+  }
+
   /** Repeats the action while it throws a {@link StartException}. */
   public static <T> T retry(String failure, Supplier<T> action) {
     Deadline deadline = new Deadline(LIMIT);

@@ -44,8 +44,9 @@ record StorageTestbed(StorageCluster cluster, ToIntFunction<Round> victim) imple
   }
 
   @Override
-  public List<ProcessHandle> processes() {
-    return cluster.roles().stream().flatMap(role -> role.processes().stream()).toList();
+  public void dumpThreads(Throwable failure) {
+    Testbed.dumpThreadsOf(
+        cluster.roles().stream().flatMap(role -> role.processes().stream()).toList());
   }
 
   /** Three replicas need not survive two lost disks, so only healthy chunks lose one. */

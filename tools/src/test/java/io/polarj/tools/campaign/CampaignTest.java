@@ -49,7 +49,7 @@ final class CampaignTest {
       Recorder recorder = new Recorder(failing);
       assertThatThrownBy(recorder::play).hasMessageContainingAll("seed 77", "broken " + failing);
       assertThat(recorder.active).as(failing).isZero();
-      assertThat(recorder.calls).as(failing).containsOnlyOnce("close");
+      assertThat(recorder.calls).as(failing).containsOnlyOnce("close", "dump");
     }
   }
 
@@ -70,6 +70,22 @@ final class CampaignTest {
             .containsExactlyInAnyOrderElementsOf(all);
       }
     }
+  }
+
+  @Test
+  void chainedRoundsDrawEachFaultByItsWeight() {
+    List<Round> rounds =
+        new FaultDeck(
+                List.of(Fault.KILL, Fault.KILL, Fault.KILL, Fault.SWITCHOVER),
+                List.of(Round.Role.NODE),
+                SEED)
+            .chained()
+            .limit(10_000)
+            .toList();
+    assertThat(rounds.stream().filter(round -> round.faults().getFirst() == Fault.KILL).count())
+        .isBetween(7_000L, 8_000L);
+    assertThat(rounds.stream().filter(round -> round.faults().size() > 1).count())
+        .isBetween(2_500L, 3_500L);
   }
 
   private static final class Recorder implements Testbed, Testbed.Injector, Workload {
@@ -119,8 +135,8 @@ final class CampaignTest {
     }
 
     @Override
-    public List<ProcessHandle> processes() {
-      return List.of();
+    public void dumpThreads(Throwable failure) {
+      calls.add("dump");
     }
 
     @Override

@@ -70,7 +70,7 @@ final class HostCampaignChecksTest {
 
   @Test
   void aLongPauseFailsTheCampaignAndTheReportNamesItsRound() {
-    PauseLimit pauses = new PauseLimit(Duration.ofSeconds(5));
+    PauseLimit pauses = new PauseLimit(Duration.ofSeconds(5), "--max-pause");
     pauses.record(1, Duration.ofSeconds(5), "a writer");
     pauses.check();
     pauses.record(2, Duration.ofMillis(5_001), "a reader");

@@ -1,15 +1,18 @@
 package io.polarj.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.tools.sim.cluster.Fault;
+import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.sim.cluster.Layout;
 import io.polarj.tools.sim.cluster.Mutant;
 import io.polarj.tools.sim.cluster.Plan;
 import io.polarj.tools.sim.cluster.Simulation;
+import io.polarj.tools.sim.coverage.BranchCoverage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +50,25 @@ class SimulatedClusterTest {
     CommandLine command = new CommandLine(new DatabaseCommand()).setErr(new PrintWriter(message));
     assertThat(command.execute(arguments.split(" "))).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(message.toString()).startsWith(arguments.split("[ =]", -1)[1] + " must");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill-node, KILL",
+    "freeze-node, FREEZE",
+    "kill-chunkserver, KILLED_SERVER",
+    "kill-polarctrl, KILLED_POLARCTRL",
+    "power-loss, KILL_HOST",
+    "KILL_UNHEARD_NODE, KILL_UNHEARD_NODE"
+  })
+  void aFaultKeepsItsReleasedName(String name, Fault fault) {
+    assertThat(new DatabaseCommand.FaultNames().convert(name)).isEqualTo(fault);
+  }
+
+  @Test
+  void aFaultOfRealHostsOnlyIsRefused() {
+    assertThatThrownBy(() -> new DatabaseCommand.FaultNames().convert("replace"))
+        .hasMessageContainingAll("'replace' is not a fault", "clock-jump");
   }
 
   private static Plan plan(long seed, int rounds, Fault... faults) {
@@ -93,11 +116,17 @@ class SimulatedClusterTest {
   }
 
   @Test
-  void aClusterSurvivesFaultsAndItsReplayIsTheSameRun() throws Exception {
+  void aClusterSurvivesFaultsAndRunsTheSameWithDebugLinesAndCoverage(@TempDir Path records)
+      throws Exception {
     Plan plan = plan(1, 12);
     Verdict verdict = run(Simulation.class, plan);
     assertThat(verdict.figure("rounds")).isEqualTo(12);
-    assertThat(jvms.run(Simulation.class, plan, true, _ -> {})).isEqualTo(verdict);
+    BranchCoverage coverage = BranchCoverage.in(records);
+    try (SeedJvms probed = new SeedJvms(coverage)) {
+      assertThat(probed.run(Simulation.class, plan, true, _ -> {})).isEqualTo(verdict);
+    }
+    assertThat(coverage.report())
+        .anyMatch(line -> line.matches(" +engine.trx +[1-9]\\d{2,} of .*"));
   }
 
   @ParameterizedTest
@@ -137,8 +166,8 @@ class SimulatedClusterTest {
     "EARLY_PURGE, DROP_LINK, 3, SINGLE",
     "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4, SINGLE",
     "NO_CARRIED_LOCKS, SWITCHOVER, 4, SINGLE",
-    "NO_STANDBY_WAIT, KILL_NODE, 1, STANDBY",
-    "UNSHIPPED_RECEIPT, KILL_NODE, 1, STANDBY"
+    "NO_STANDBY_WAIT, KILL, 1, STANDBY",
+    "UNSHIPPED_RECEIPT, KILL, 1, STANDBY"
   })
   @Tag("nightly")
   void oneOfFiveSeedsDetectsAMutantAndRepeatsItsFailure(
@@ -153,5 +182,20 @@ class SimulatedClusterTest {
       }
     }
     throw new AssertionError("no seed has detected " + mutant);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NO_SMALL_ROLLBACK, trial.owned_", "NO_DDL_BARRIER, trial.ledger_"})
+  @Tag("nightly")
+  void threeOfFiveSeedsDetectAMutantWithTheDefaultFaults(Mutant mutant, String table)
+      throws Exception {
+    List<Verdict> verdicts = new ArrayList<>();
+    int detections = 0;
+    for (long seed = 1; seed <= 5 && detections < 3; seed++) {
+      Plan plan = new Plan(seed, 25, List.of(), Layout.SINGLE, mutant);
+      verdicts.add(jvms.run(Simulation.class, plan, false, _ -> {}));
+      detections += verdicts.getLast().line().contains(table) ? 1 : 0;
+    }
+    assertThat(detections).as("%s", verdicts).isEqualTo(3);
   }
 }

@@ -8,6 +8,8 @@ import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.Tcp;
+import io.polarj.tools.support.Waits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +26,11 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
+
+  /** After a repair, all nodes must work again within this time, and then all clients. */
+  static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
+
+  static final Duration POLL = Duration.ofMillis(20);
 
   private final Pool pool;
   private final ClusterIdentity identity;
@@ -82,6 +89,10 @@ final class Cluster {
     return hosts;
   }
 
+  Host hostOn(Machine machine) {
+    return hosts.stream().filter(host -> host.machine() == machine).findAny().orElseThrow();
+  }
+
   Machine ctrlMachine() {
     return pool.ctrlMachine();
   }
@@ -90,7 +101,17 @@ final class Cluster {
   Optional<Host> primary() {
     return Optional.ofNullable(view)
         .flatMap(TopologyView::servingPrimary)
-        .flatMap(node -> hosts.stream().filter(h -> h.nodeName().equals(node.name())).findAny());
+        .flatMap(node -> hostOf(node.name()));
+  }
+
+  /** The host of the primary, which may not serve yet. */
+  Optional<Host> appointed() {
+    return Optional.ofNullable(view)
+        .flatMap(known -> hostOf(known.topology().appointment().node()));
+  }
+
+  private Optional<Host> hostOf(String node) {
+    return hosts.stream().filter(host -> host.nodeName().equals(node)).findAny();
   }
 
   private long term() {
@@ -102,6 +123,14 @@ final class Cluster {
     return primary().isPresent()
         && view != null
         && view.states().values().stream().filter(MemberState.REPLICA::equals).count() == 2;
+  }
+
+  void awaitWhole() {
+    Waits.within(
+        RECOVERY_LIMIT,
+        () -> "not all nodes serve after %d s: %s".formatted(RECOVERY_LIMIT.toSeconds(), this),
+        POLL,
+        this::isWhole);
   }
 
   /** The number of times that a primary has begun to serve after another. */

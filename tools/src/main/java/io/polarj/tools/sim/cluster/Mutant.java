@@ -5,6 +5,7 @@ import static io.polarj.platform.sim.mutation.Site.at;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineBounds;
 import io.polarj.engine.trx.ReceiptTable;
+import io.polarj.engine.trx.UndoSegments.Loser;
 import io.polarj.platform.sim.mutation.Mutation;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,11 @@ public enum Mutant {
   /** A commit is acknowledged before the synchronous standby has it. */
   NO_STANDBY_WAIT,
   /** A successor answers from a receipt that the synchronous standby lacks (P1). */
-  UNSHIPPED_RECEIPT;
+  UNSHIPPED_RECEIPT,
+  /** Recovery does not roll back a transaction that has only one undo record (E5). */
+  NO_SMALL_ROLLBACK,
+  /** A replica grants a DDL lock without waiting for its readers (R6). */
+  NO_DDL_BARRIER;
 
   private static final String RECEIPTS = "engine.trx.PrimaryReceipts";
   private static final String REPLICATION = "replication.primary.PrimaryReplication";
@@ -61,6 +66,12 @@ public enum Mutant {
           List.of(
               at(RECEIPTS, "RedoLog.waitDurable").omitted(),
               at(RECEIPTS, "RemoteDurability.awaitStored").omitted());
+      case NO_SMALL_ROLLBACK ->
+          List.of(
+              at("engine.trx.UndoSegments#recoverTail", "List.add")
+                  .replacedBy(Mutant.class, "addIfLarge"));
+      case NO_DDL_BARRIER ->
+          List.of(at("engine.lock.ReplicaMetadataLocks#install", "Set.addAll").omitted());
       case EARLY_PURGE -> List.of(at(REPLICATION, "PurgeHorizon.addRemoteHold").omitted());
     };
   }
@@ -73,6 +84,11 @@ public enum Mutant {
   /** The code of {@link #NO_CHECKPOINT_RECEIPTS}. */
   public static byte[] checkpoint(ReceiptTable ignored) {
     return new byte[Long.BYTES];
+  }
+
+  /** The code of {@link #NO_SMALL_ROLLBACK}. */
+  public static boolean addIfLarge(List<Loser> losers, Object loser) {
+    return loser instanceof Loser it && it.records() > 1 && losers.add(it);
   }
 
   @Override

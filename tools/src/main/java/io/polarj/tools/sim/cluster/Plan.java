@@ -1,7 +1,10 @@
 package io.polarj.tools.sim.cluster;
 
+import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.sim.rewrite.Rules;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -13,6 +16,41 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Plan(long seed, int rounds, List<Fault> faults, Layout layout, Mutant mutant) {
+  /** The faults that a simulated cluster offers. */
+  public static final List<Fault> FAULTS =
+      List.of(
+          Fault.KILL,
+          Fault.KILLED_SERVER,
+          Fault.KILL_PROXY,
+          Fault.KILLED_POLARCTRL,
+          Fault.KILL_SUCCESSOR,
+          Fault.KILL_HOST,
+          Fault.POWER_LOSS_EVERYWHERE,
+          Fault.FREEZE,
+          Fault.FREEZE_ROLE,
+          Fault.FREEZE_HOST,
+          Fault.SWITCHOVER,
+          Fault.DROP_OUTGOING,
+          Fault.DROP_INCOMING,
+          Fault.DROP_LINK,
+          Fault.ISOLATE_NODE,
+          Fault.BREAK_LINKS,
+          Fault.KILL_UNHEARD_NODE,
+          Fault.PACKET_LOSS,
+          Fault.SLOW_DISK,
+          Fault.FULL_DISK,
+          Fault.CLOCK_JUMP,
+          Fault.STUTTER_PROCESS,
+          Fault.STUTTER_HOST,
+          Fault.STUTTER_EVERYWHERE,
+          Fault.IDLE);
+
+  private static final List<Fault> DEPOSING =
+      List.of(Fault.KILL, Fault.KILL, Fault.SWITCHOVER, Fault.SWITCHOVER, Fault.ISOLATE_NODE);
+
+  /** Makes three faults in five come from {@link #DEPOSING}, since failovers are the subject. */
+  private static final int DEPOSING_COPIES = 8;
+
   /** Reads the result of {@link #encode}. */
   public static Plan decode(String text) {
     String[] parts = text.split(":", -1);
@@ -45,7 +83,13 @@ public record Plan(long seed, int rounds, List<Fault> faults, Layout layout, Mut
     return Substitutes.RULES.and(FlushWatch.REDIRECTS);
   }
 
-  List<Fault> faultsOrAll() {
-    return faults.isEmpty() ? List.of(Fault.values()) : faults;
+  /** The faults to draw from, each as often as its weight. */
+  List<Fault> weightedFaults() {
+    if (!faults.isEmpty()) {
+      return faults;
+    }
+    List<Fault> all = new ArrayList<>(FAULTS);
+    Collections.nCopies(DEPOSING_COPIES, DEPOSING).forEach(all::addAll);
+    return all;
   }
 }

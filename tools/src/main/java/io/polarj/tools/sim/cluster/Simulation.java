@@ -1,7 +1,6 @@
 package io.polarj.tools.sim.cluster;
 
 import io.polarj.platform.random.RandomStream;
-import io.polarj.server.config.StartException;
 import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimOs;
 import io.polarj.tools.sim.os.Tcp;
@@ -54,11 +53,7 @@ public final class Simulation {
   }
 
   private void runScenario() {
-    try {
-      scenario = new Scenario(os, tcp, plan);
-      scenario.run();
-    } catch (AssertionError | StartException e) {
-      os.fail("a check failed: " + e.getMessage(), null);
-    }
+    scenario = new Scenario(os, tcp, plan);
+    scenario.run();
   }
 }

@@ -9,6 +9,7 @@ import io.polarj.server.standby.SiteClient;
 import io.polarj.server.standby.SiteState;
 import io.polarj.server.standby.StandbySetup;
 import io.polarj.server.standby.StandbyVerb;
+import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.history.ClientThreads;
 import io.polarj.tools.sim.os.Machine;
 import io.polarj.tools.sim.os.SimOs;
@@ -35,20 +36,18 @@ final class Standby {
   /** Every client sends a command within this time. */
   private static final Duration CLIENT_CYCLE = Duration.ofSeconds(1);
 
-  private final Workload workload;
+  private final Database database;
   private final Cluster source;
   private final Cluster cluster;
   private final Settings settings;
   private final RandomStream random;
   private final SimProcess gateway;
 
-  /**
-   * Takes a base copy of the workload's database, and returns once commits wait for the standby.
-   */
-  Standby(SimOs os, Workload workload, RandomStream random) {
-    this.workload = workload;
+  /** Takes a base copy of the database, and returns once commits wait for the standby. */
+  Standby(SimOs os, Database database, RandomStream random) {
+    this.database = database;
     this.random = random;
-    source = workload.cluster();
+    source = database.cluster();
     settings = source.pool().settings();
     source.hosts().getFirst().proxy().execute(StandbySession.TABLE);
     Machine machine = source.tcp().attach(new Machine(os, "gateway", "127.0.0.11"));
@@ -81,7 +80,7 @@ final class Standby {
       failOver(cluster);
       await(SiteState::caughtUp);
       loseSource();
-      workload.moveTo(cluster);
+      database.moveTo(cluster);
       promote();
       sessions.awaitProgress(sessions.all()); // Each session writes,
       sessions.awaitProgress(sessions.all()); // and then checks its row.
@@ -90,12 +89,10 @@ final class Standby {
 
   /** Shipping ends first, so that the source has commits which the standby lacks. */
   private void loseSource() {
-    workload.suspendAndCheck();
+    database.clients().check();
     long checked = System.nanoTime();
-    workload.resume();
     pauseUpTo(CLIENT_CYCLE);
-    workload.burst(random);
-    pauseUpTo(Duration.ofMillis(10));
+    database.clients().burst();
     LOG.info("FAULT the standby is cut off from its source");
     gateway.kill();
     pauseUpTo(CLIENT_CYCLE);
@@ -110,7 +107,7 @@ final class Standby {
     Waits.pause(CLIENT_CYCLE);
     if (failsOver) {
       // A successor may show those commits, although it must not acknowledge them.
-      workload.forgetReadsSince(checked);
+      database.clients().lists().forgetReadsSince(checked);
     }
   }
 
@@ -141,7 +138,7 @@ final class Standby {
   }
 
   private static void kill(Cluster site, Host victim) {
-    LOG.info("FAULT {} on {}", Fault.KILL_NODE, victim);
+    LOG.info("FAULT {} on {}", Fault.KILL, victim);
     site.killNode(victim);
     site.start();
   }
@@ -151,7 +148,7 @@ final class Standby {
     try (SiteClient client = SiteClient.remote(address(), settings)) {
       client.await(condition, Waits.LIMIT);
     } catch (IOException | InterruptedException e) {
-      throw new AssertionError("the standby does not get ready: " + e.getMessage(), e);
+      throw new StartException("the standby does not get ready: " + e.getMessage(), e);
     }
   }
 

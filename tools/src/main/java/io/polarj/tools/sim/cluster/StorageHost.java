@@ -52,8 +52,9 @@ final class StorageHost {
     return disk;
   }
 
-  void killChunkServer() {
-    Objects.requireNonNull(chunkServer).kill();
+  /** The most recent process. */
+  SimProcess chunkServer() {
+    return Objects.requireNonNull(chunkServer);
   }
 
   void cutPower() {

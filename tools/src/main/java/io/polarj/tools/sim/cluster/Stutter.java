@@ -1,11 +1,14 @@
 package io.polarj.tools.sim.cluster;
 
 import io.polarj.platform.random.RandomStream;
+import io.polarj.server.config.StartException;
+import io.polarj.tools.campaign.Fault;
 import io.polarj.tools.history.ClientThreads.Client;
 import io.polarj.tools.sim.os.SimProcess;
 import io.polarj.tools.support.Waits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -18,6 +21,9 @@ import org.slf4j.LoggerFactory;
 @NullMarked
 final class Stutter {
   private static final Logger LOG = LoggerFactory.getLogger(Stutter.class);
+  static final Set<Fault> FAULTS =
+      Set.of(Fault.STUTTER_PROCESS, Fault.STUTTER_HOST, Fault.STUTTER_EVERYWHERE);
+
   private static final int CHECKS = 3;
 
   /** Processes that pause together need no election, so this only covers the think times. */
@@ -52,6 +58,7 @@ final class Stutter {
         };
     window = Duration.ofMillis(3_000 >> random.nextInt(4));
     meanFreezeMillis = 4_000 >> random.nextInt(3);
+    LOG.info("{}", this);
   }
 
   /** Checks nothing, because other faults are active. */
@@ -63,17 +70,17 @@ final class Stutter {
   }
 
   /** The cluster must be healthy. If all hosts pause, the victim then also loses power. */
-  void playAndCheck(Workload workload) {
+  void playAndCheck(Database database) {
     boolean shared = fault == Fault.STUTTER_EVERYWHERE;
     for (int check = 0; check < CHECKS; check++) {
-      requireProgress(workload.probes(), shared ? SHARED_LIMIT : FAILOVER_LIMIT);
+      requireProgress(database.clients().probes(), shared ? SHARED_LIMIT : FAILOVER_LIMIT);
     }
     if (shared) {
-      LOG.info("FAULT {} on {}", Fault.POWER_LOSS, victim);
+      LOG.info("FAULT {} on {}", Fault.KILL_HOST, victim);
       victim.storage().cutPower();
       requireProgress(
-          workload.probes().stream()
-              .filter(each -> workload.hostOf(each.port()) != victim)
+          database.clients().probes().stream()
+              .filter(each -> database.hostOf(each.port()) != victim)
               .toList(),
           FAILOVER_LIMIT);
     }
@@ -84,7 +91,7 @@ final class Stutter {
     Duration ran = Duration.ZERO;
     for (List<Client> stalled = clients; !stalled.isEmpty(); ran = ran.plus(window)) {
       if (ran.compareTo(limit) >= 0) {
-        throw new AssertionError(
+        throw new StartException(
             "these clients stall for %d ms between pauses: %s".formatted(ran.toMillis(), stalled));
       }
       freezeAndRun();
@@ -101,7 +108,7 @@ final class Stutter {
 
   @Override
   public String toString() {
-    return "about %d ms after every %d ms: %s"
+    return "freezes of about %d ms after every %d ms: %s"
         .formatted(meanFreezeMillis, window.toMillis(), processes);
   }
 }

@@ -18,6 +18,7 @@ import io.polarj.tools.sim.os.SimProcess;
 import io.polarj.tools.sim.os.Tcp;
 import io.polarj.tools.sim.rewrite.Redirect;
 import io.polarj.tools.sim.rewrite.Rules;
+import io.polarj.tools.support.ProcessorUse;
 import java.lang.foreign.Arena;
 import java.lang.management.ThreadMXBean;
 import java.net.Socket;
@@ -47,6 +48,7 @@ public final class Substitutes {
                   substitute("java/lang/foreign/Arena", "ofShared"),
                   substitute("java/lang/ProcessHandle", "pid").in("io/polarj/"),
                   substitute("java/lang/management/ThreadMXBean", "getCurrentThreadCpuTime"),
+                  substitute("io/polarj/tools/support/ProcessorUse", "now"),
                   // Statements allocate nothing and the heap is empty, so its guard stays idle.
                   Redirect.omit(
                       "com/sun/management/ThreadMXBean", "getCurrentThreadAllocatedBytes"),
@@ -134,6 +136,11 @@ public final class Substitutes {
 
   public static long pid(ProcessHandle handle) {
     return process().pid();
+  }
+
+  /** Computing takes no virtual time, so the machine is always idle. */
+  public static ProcessorUse now() {
+    return new ProcessorUse(System.nanoTime(), System.nanoTime(), 0);
   }
 
   /** Waiting counts as computing, so that long statements queue for a processor. */

@@ -88,12 +88,6 @@ public final class Tcp {
     losses.clear();
   }
 
-  /** Whether no fault affects the packets between two machines. */
-  public boolean isIntact(Machine one, Machine other) {
-    return losses.stream()
-        .noneMatch(loss -> List.of(loss.from, loss.to).containsAll(List.of(one, other)));
-  }
-
   /** Decides the fate of one packet. */
   boolean carries(Machine from, Machine to, int port) {
     for (Loss loss : losses) {
