@@ -24,11 +24,11 @@ final class Ledger implements ClientGroup {
   private static final int ACCOUNTS = 1000;
   private static final int ROWS_PER_TRANSFER = 8;
   private static final int REPORT_SLOWDOWN = 2;
-  private static final int DDL_SLOWDOWN = 10;
+  private static final int DDL_SLOWDOWN = 8;
   private static final Duration MAX_REPORT = Duration.ofSeconds(2);
 
-  /** Duplicate column, duplicate index, and nothing to drop. */
-  private static final Set<Integer> NOT_APPLICABLE = Set.of(1060, 1061, 1091);
+  /** The table, column or index exists, or is missing. */
+  private static final Set<Integer> NOT_APPLICABLE = Set.of(1050, 1060, 1061, 1091);
 
   /** The client runs the first statement of a list that applies. */
   private static final List<List<String>> DDL =
@@ -40,14 +40,16 @@ final class Ledger implements ClientGroup {
               "ALTER TABLE %s DROP INDEX by_note"),
           List.of("ALTER TABLE %s FORCE"),
           List.of("ANALYZE TABLE %s"),
-          List.of("CREATE TABLE IF NOT EXISTS %1$s_copy LIKE %1$s"),
-          List.of("DROP TABLE IF EXISTS %s_copy"));
+          List.of("CREATE TABLE %1$s_copy LIKE %1$s", "DROP TABLE IF EXISTS %s_copy"));
 
   private final String engine;
   private final String table;
   private final RandomStream transfers;
   private final RandomStream reports;
   private final RandomStream definitions;
+
+  /** When the newest acknowledged ALTER TABLE was sent. */
+  private volatile long alteredNanos = System.nanoTime();
 
   Ledger(String engine, RandomStream random) {
     this.engine = engine;
@@ -97,20 +99,27 @@ final class Ledger implements ClientGroup {
 
   /**
    * Reads one snapshot on batches, and a while later through an index and by rows. A transaction
-   * that has read a table keeps its rows and its definition, unless it is pre-empted (R5, R6).
+   * that has read a table keeps its rows and its definition, and ALTER TABLE waits for it, unless
+   * it is pre-empted (R5, R6).
    */
   private void report(Statement statement) throws SQLException {
     statement.execute("SET polarj_batch_execution = FORCED");
     statement.execute("START TRANSACTION READ ONLY");
     long balances = checksum(statement, "IGNORE INDEX (by_balance)");
+    long lockedNanos = System.nanoTime();
     try {
       List<String> columns = columns(statement);
       ClientGroup.pauseUpTo(MAX_REPORT, reports);
+      boolean overtaken = alteredNanos - lockedNanos > 0;
       statement.execute("SET polarj_batch_execution = OFF");
       Anomaly.requireEqual(
           "a repeated read of " + table, checksum(statement, "FORCE INDEX (by_balance)"), balances);
       Anomaly.requireEqual(
           "the columns of " + table + " in one transaction", columns(statement), columns);
+      if (overtaken) {
+        throw new Anomaly(
+            "ALTER TABLE " + table + " has not waited for a transaction that reads it");
+      }
     } catch (SQLException e) {
       if (e.getErrorCode() == SqlError.TABLE_DEF_CHANGED.code()
           && !String.valueOf(e.getMessage()).contains("pre-empted")) {
@@ -153,7 +162,11 @@ final class Ledger implements ClientGroup {
               : "SET polarj_ddl_replica_policy = DEFAULT, polarj_ddl_replica_timeout = DEFAULT");
       for (String ddl : DDL.get(definitions.nextInt(DDL.size()))) {
         try {
+          long sentNanos = System.nanoTime();
           statement.execute(ddl.formatted(table));
+          if (ddl.startsWith("ALTER")) {
+            alteredNanos = sentNanos;
+          }
           return;
         } catch (SQLException e) {
           if (!NOT_APPLICABLE.contains(e.getErrorCode())) {

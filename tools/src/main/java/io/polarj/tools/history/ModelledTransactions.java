@@ -28,6 +28,9 @@ final class ModelledTransactions implements ClientGroup {
   private static final int CLIENTS = 2;
   private static final Duration MAX_PAUSE = Duration.ofMillis(1_500);
 
+  /** A switchover waits for work that cannot move, and would seldom have another to carry. */
+  private static final Duration MAX_PINNED_PAUSE = Duration.ofMillis(200);
+
   /** After these errors, a COMMIT has had no effect. */
   private static final Set<Integer> NO_EFFECT =
       Set.of(SqlError.DEADLOCK.code(), SqlError.SERVER_SHUTDOWN.code());
@@ -100,15 +103,16 @@ final class ModelledTransactions implements ClientGroup {
         statement.execute(
             "CREATE TEMPORARY TABLE IF NOT EXISTS trial.scratch (id INT PRIMARY KEY)");
         statement.execute("REPLACE INTO trial.scratch VALUES (1)");
-        end(statement, work(statement));
+        end(statement, work(statement, MAX_PINNED_PAUSE));
         statement.execute("DROP TEMPORARY TABLE trial.scratch");
       } else {
-        end(statement, work(statement));
+        end(statement, work(statement, MAX_PAUSE));
       }
     }
 
     /** Returns the rows as the open transaction sees them. */
-    private NavigableMap<Integer, Row> work(Statement statement) throws SQLException {
+    private NavigableMap<Integer, Row> work(Statement statement, Duration maxPause)
+        throws SQLException {
       NavigableMap<Integer, Row> model = new TreeMap<>(committed);
       rows.change(statement, model);
       while (random.chance(0.4)) {
@@ -120,7 +124,7 @@ final class ModelledTransactions implements ClientGroup {
           rows.change(statement, model);
         }
       }
-      ClientGroup.pauseUpTo(MAX_PAUSE, random);
+      ClientGroup.pauseUpTo(maxPause, random);
       return model;
     }
 
@@ -142,7 +146,7 @@ final class ModelledTransactions implements ClientGroup {
     private void branch(Statement statement) throws SQLException {
       String xid = xidPrefix + ++branches;
       statement.execute("XA START '" + xid + "'");
-      NavigableMap<Integer, Row> model = work(statement);
+      NavigableMap<Integer, Row> model = work(statement, MAX_PINNED_PAUSE);
       statement.execute("XA END '" + xid + "'");
       statement.execute("XA PREPARE '" + xid + "'");
       if (random.chance(0.7)) {
