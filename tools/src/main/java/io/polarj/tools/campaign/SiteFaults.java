@@ -97,7 +97,7 @@ final class SiteFaults implements Testbed.Injector, HostControl<SiteHost> {
           case SUPERVISOR -> host.supervisor();
         };
     return new RoleProcess() {
-      /** The supervisor restarts a role. For the supervisor, this plays the service manager. */
+      // The supervisor restarts a role. For the supervisor, this plays the service manager.
       @Override
       public ActiveFault kill() {
         process.destroyForcibly();

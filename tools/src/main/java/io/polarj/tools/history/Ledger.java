@@ -27,6 +27,9 @@ final class Ledger implements ClientGroup {
   private static final int DDL_SLOWDOWN = 8;
   private static final Duration MAX_REPORT = Duration.ofSeconds(2);
 
+  /** A snapshot expires only if its replica misses a change of the primary for several seconds. */
+  private static final int MAX_EXPIRIES = 3;
+
   /** The table, column or index exists, or is missing. */
   private static final Set<Integer> NOT_APPLICABLE = Set.of(1050, 1060, 1061, 1091);
 
@@ -50,6 +53,9 @@ final class Ledger implements ClientGroup {
 
   /** When the newest acknowledged ALTER TABLE was sent. */
   private volatile long alteredNanos = System.nanoTime();
+
+  /** The reports whose snapshots have expired since the last one that succeeded. */
+  private int expiries;
 
   Ledger(String engine, RandomStream random) {
     this.engine = engine;
@@ -121,13 +127,25 @@ final class Ledger implements ClientGroup {
             "ALTER TABLE " + table + " has not waited for a transaction that reads it");
       }
     } catch (SQLException e) {
-      if (e.getErrorCode() == SqlError.TABLE_DEF_CHANGED.code()
-          && !String.valueOf(e.getMessage()).contains("pre-empted")) {
-        throw new Anomaly("a transaction cannot read " + table + " again", e);
+      if (e.getErrorCode() == SqlError.TABLE_DEF_CHANGED.code()) {
+        requireExcuse(e);
       }
       throw e;
     }
+    expiries = 0;
     statement.execute("COMMIT");
+  }
+
+  /** Error 1412 has three causes, which only its message tells apart. */
+  private void requireExcuse(SQLException error) {
+    String message = String.valueOf(error.getMessage());
+    boolean excused =
+        message.contains("Snapshot too old")
+            ? ++expiries <= MAX_EXPIRIES
+            : message.contains("pre-empted");
+    if (!excused) {
+      throw new Anomaly("a transaction cannot read " + table + " again", error);
+    }
   }
 
   private List<String> columns(Statement statement) throws SQLException {

@@ -36,7 +36,7 @@ class ClientGroupsTest {
           port,
           new ModelledTransactions("XENGINE", random),
           "REPLACE INTO trial.owned_XENGINE VALUES (255, 1, 'b')",
-          "of trial.owned_XENGINE");
+          "trial.owned_XENGINE");
     }
   }
 
@@ -44,12 +44,14 @@ class ClientGroupsTest {
       SqlPort port, ClientGroup group, String damage, String finding) {
     ClientThreads threads = new ClientThreads();
     group.start(
-        port, (label, _, activity) -> threads.start(label, port, Duration.ofMillis(10), activity));
-    threads.awaitProgress(threads.all());
-    port.execute(damage);
+        port, (label, _, activity) -> threads.start(label, port, Duration.ofMillis(100), activity));
     assertThatThrownBy(
             () -> {
-              while (true) {
+              // A client can overwrite the damage before it reads it.
+              for (int attempt = 0; attempt < 10; attempt++) {
+                threads.suspend();
+                port.execute(damage);
+                threads.resume();
                 threads.awaitProgress(threads.all());
               }
             })

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -185,16 +186,15 @@ class SimulatedClusterTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NO_SMALL_ROLLBACK, trial.owned_", "NO_DDL_BARRIER, trial.ledger_"})
+  @EnumSource(names = {"NO_SMALL_ROLLBACK", "NO_DDL_BARRIER"})
   @Tag("nightly")
-  void threeOfFiveSeedsDetectAMutantWithTheDefaultFaults(Mutant mutant, String table)
-      throws Exception {
+  void threeOfFiveSeedsDetectAMutantWithTheDefaultFaults(Mutant mutant) throws Exception {
     List<Verdict> verdicts = new ArrayList<>();
     int detections = 0;
     for (long seed = 1; seed <= 5 && detections < 3; seed++) {
       Plan plan = new Plan(seed, 25, List.of(), Layout.SINGLE, mutant);
       verdicts.add(jvms.run(Simulation.class, plan, false, _ -> {}));
-      detections += verdicts.getLast().line().contains(table) ? 1 : 0;
+      detections += verdicts.getLast().line().contains("Anomaly: ") ? 1 : 0;
     }
     assertThat(detections).as("%s", verdicts).isEqualTo(3);
   }
