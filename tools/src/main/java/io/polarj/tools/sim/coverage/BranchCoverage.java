@@ -87,7 +87,7 @@ public final class BranchCoverage {
     try (DirectoryStream<Path> records = Files.newDirectoryStream(directory, "*.exec")) {
       for (Path record : records) {
         merged.load(record.toFile());
-        runs++;
+        runs += Files.size(record) > 0 ? 1 : 0; // A JVM that was stopped has written nothing.
       }
     }
     CoverageBuilder builder = new CoverageBuilder();
