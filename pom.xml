@@ -20,10 +20,11 @@
     <module>sql</module>
     <module>binlog</module>
     <module>proxy</module>
-    <module>sim</module>
-    <module>bench</module>
     <module>server</module>
-    <module>tools</module>
+    <module>testbed</module>
+    <module>bench</module>
+    <module>verify-storage</module>
+    <module>verify</module>
     <module>dist</module>
     <module>example</module>
   </modules>
@@ -118,11 +119,13 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-binlog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-proxy</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.polarj</groupId><artifactId>polarj-sim</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.polarj</groupId><artifactId>polarj-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-testbed</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-verify-storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.polarj</groupId><artifactId>polarj-verify</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency>
         <groupId>com.ibm.disni</groupId><artifactId>disni</artifactId><version>${disni.version}</version>

@@ -14,9 +14,9 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-testbed</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-sql</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-reference</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-binlog</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency>
       <groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId>
@@ -26,6 +26,7 @@
     <!-- A peer only: users supply the jar, and the package does not contain it. -->
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -37,6 +38,17 @@
             <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Fixtures for the tests of verify. Maven resolves this jar even with -Dmaven.test.skip. -->
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -12,7 +12,7 @@
     <polarj.licenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|CC0-1.0|EPL-1.0|EPL-2.0|GPL-2.0-with-classpath-exception|LGPL-2.1-only|LGPL-2.1-or-later|MIT|MIT-0|MPL-2.0</polarj.licenses>
   </properties>
   <dependencies>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-tools</artifactId></dependency>
+    <dependency><groupId>io.polarj</groupId><artifactId>polarj-verify</artifactId></dependency>
     <!-- Overrides the parent's test scope, which would leave the package without logging. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-server</artifactId><type>test-jar</type><scope>test</scope></dependency>

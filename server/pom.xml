@@ -27,7 +27,6 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>chart.js</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>io.polarj</groupId><artifactId>polarj-bench</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
@@ -51,7 +50,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Fixtures for the tests of tools. Maven resolves this jar even with -Dmaven.test.skip. -->
+            <!-- Fixtures for the tests of verify. Maven resolves this jar even with -Dmaven.test.skip. -->
             <goals><goal>test-jar</goal></goals>
             <configuration><skip>false</skip></configuration>
           </execution>

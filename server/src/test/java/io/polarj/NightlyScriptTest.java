@@ -98,7 +98,7 @@ final class NightlyScriptTest {
   void recordedTimesSizeTheShards() throws Exception {
     Path times = write(".ci/nightly-times", "# Times\nm/ATest 500\nm/BTest 700\nm/GoneTest 1\n");
     assertThat(nightly("--list", 0).lines())
-        .containsExactly("1 m/ATest", "2 m/BTest", "3 m/CTest#c", "4 tools/RollingUpgradeTest");
+        .containsExactly("1 m/ATest", "2 m/BTest", "3 m/CTest#c", "4 verify/RollingUpgradeTest");
     nightly("CTest#c", 0);
     nightly("--save-times", 0);
     assertThat(times).content().matches("# Times\nm/ATest 500\nm/BTest 700\nm/CTest#c \\d+\n");

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Locates the checkout for tests that read its sources and documents. */
 public final class Repository {
-  private static final Pattern MODULE = Pattern.compile("<module>(\\w+)</module>");
+  private static final Pattern MODULE = Pattern.compile("<module>([\\w-]+)</module>");
 
   private Repository() {}
 

@@ -40,7 +40,8 @@ import java.util.function.BiFunction;
  * end, everything that the targets offer must restore to the rows of its time, and every cluster
  * must have its rows. {@link IncompleteCopies} of the targets must not pass for complete ones.
  *
- * <p>The operator histories of the tools module cover the commands, volumes, branches and standbys.
+ * <p>The operator histories of the verify module cover the commands, volumes, branches and
+ * standbys.
  */
 final class StoreFaultHistory implements AutoCloseable {
   private static final int STEPS = 30;

@@ -2,9 +2,13 @@ package io.polarj.bench;
 
 import io.polarj.bench.compare.CompareCommand;
 import io.polarj.bench.compare.CostCommand;
-import io.polarj.bench.differential.DifferentialCommand;
-import io.polarj.bench.files.FilesCommand;
 import io.polarj.bench.jmh.JmhCommand;
+import io.polarj.bench.roundtrips.RoundTripsCommand;
+import io.polarj.bench.scale.ScaleCommand;
+import io.polarj.bench.storage.FailoverCommand;
+import io.polarj.bench.storage.HopCommand;
+import io.polarj.bench.storage.RecoveryCommand;
+import io.polarj.bench.storage.RestartCommand;
 import io.polarj.bench.sysbench.SysbenchCommand;
 import io.polarj.bench.tpcc.TpccCommand;
 import picocli.CommandLine;
@@ -20,9 +24,13 @@ import picocli.CommandLine.Command;
       TpccCommand.class,
       CompareCommand.class,
       CostCommand.class,
-      DifferentialCommand.class,
       JmhCommand.class,
-      FilesCommand.class
+      FailoverCommand.class,
+      HopCommand.class,
+      RecoveryCommand.class,
+      RestartCommand.class,
+      RoundTripsCommand.class,
+      ScaleCommand.class
     })
 public final class BenchCommand implements Runnable {
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;

@@ -1,12 +1,12 @@
 package io.polarj.bench.compare;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.SqlErrors;
 import io.polarj.bench.jdbc.Workload;
 import io.polarj.bench.sysbench.NativeSysbench;
 import io.polarj.bench.sysbench.SysbenchOptions;
+import io.polarj.testbed.support.Arguments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

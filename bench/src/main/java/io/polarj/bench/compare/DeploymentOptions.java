@@ -1,8 +1,8 @@
 package io.polarj.bench.compare;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.process.ProcessTree;
+import io.polarj.testbed.support.Arguments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

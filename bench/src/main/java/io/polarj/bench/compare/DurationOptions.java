@@ -1,6 +1,6 @@
 package io.polarj.bench.compare;
 
-import io.polarj.bench.jdbc.Arguments;
+import io.polarj.testbed.support.Arguments;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

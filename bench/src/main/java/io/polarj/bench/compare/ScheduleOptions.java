@@ -1,6 +1,6 @@
 package io.polarj.bench.compare;
 
-import io.polarj.bench.jdbc.Arguments;
+import io.polarj.testbed.support.Arguments;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;

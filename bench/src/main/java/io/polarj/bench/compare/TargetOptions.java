@@ -1,9 +1,9 @@
 package io.polarj.bench.compare;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.jdbc.DuckDb;
 import io.polarj.bench.jdbc.Endpoint;
+import io.polarj.testbed.support.Arguments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.polarj.bench.jdbc;
 
+import io.polarj.testbed.support.Arguments;
 import picocli.CommandLine.Option;
 
 /** The command-line options for the concurrency and duration of a single run. */

@@ -1,11 +1,11 @@
 package io.polarj.bench.sysbench;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.bench.jdbc.RunOptions;
 import io.polarj.bench.jdbc.RunPlan;
 import io.polarj.bench.jdbc.SqlErrors;
+import io.polarj.testbed.support.Arguments;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;

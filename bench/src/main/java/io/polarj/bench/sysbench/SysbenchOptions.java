@@ -1,8 +1,8 @@
 package io.polarj.bench.sysbench;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.TimedWorkload;
 import io.polarj.bench.jdbc.Workload;
+import io.polarj.testbed.support.Arguments;
 import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Option;

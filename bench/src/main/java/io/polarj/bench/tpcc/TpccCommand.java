@@ -1,13 +1,13 @@
 package io.polarj.bench.tpcc;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ClientOptions;
 import io.polarj.bench.jdbc.Dataset;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.bench.jdbc.RunOptions;
 import io.polarj.bench.jdbc.RunPlan;
 import io.polarj.bench.jdbc.SqlErrors;
+import io.polarj.testbed.support.Arguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

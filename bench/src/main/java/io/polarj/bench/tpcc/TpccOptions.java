@@ -1,8 +1,8 @@
 package io.polarj.bench.tpcc;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.Endpoint;
 import io.polarj.bench.jdbc.Workload;
+import io.polarj.testbed.support.Arguments;
 import java.sql.SQLException;
 import picocli.CommandLine.Option;
 

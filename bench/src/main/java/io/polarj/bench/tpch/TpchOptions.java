@@ -1,7 +1,7 @@
 package io.polarj.bench.tpch;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.TimedWorkload;
+import io.polarj.testbed.support.Arguments;
 import java.util.List;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Option;

@@ -3,8 +3,8 @@ package io.polarj.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.polarj.bench.jdbc.Arguments;
 import io.polarj.bench.jdbc.ServerStatus;
+import io.polarj.testbed.support.Arguments;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,2 +1,0 @@
-/** The differential tester: random queries whose answers must agree across plans and servers. */
-package io.polarj.bench.differential;

@@ -1,2 +1,0 @@
-/** Runs generated statements as prepared statements. */
-package io.polarj.bench.prepared;

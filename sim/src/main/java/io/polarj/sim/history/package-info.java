@@ -1,2 +1,0 @@
-/** Histories of client operations and their linearizability checker. */
-package io.polarj.sim.history;

@@ -1,2 +1,0 @@
-/** The mutants of the storage layer. See docs/internals/INJECTED_BUGS.md. */
-package io.polarj.sim.mutant;

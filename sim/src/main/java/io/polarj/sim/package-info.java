@@ -1,2 +1,0 @@
-/** Deterministic simulation of the storage layer. See the module's README. */
-package io.polarj.sim;

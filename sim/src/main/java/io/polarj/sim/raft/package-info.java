@@ -1,2 +1,0 @@
-/** Runs the production chunk replica on simulated disks and networks, and checks the results. */
-package io.polarj.sim.raft;

@@ -1,2 +1,0 @@
-/** Adds {@code polarj sim} and {@code polarj bench} to the program. */
-package io.polarj.tools;

@@ -1,5 +1,0 @@
-/**
- * A database cluster on the simulated operating system, with its clients, faults and checks. Start
- * at {@link io.polarj.tools.sim.cluster.Scenario}.
- */
-package io.polarj.tools.sim.cluster;

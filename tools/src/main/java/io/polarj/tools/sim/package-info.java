@@ -1,2 +1,0 @@
-/** The commands that simulate a whole database cluster, with one JVM for each seed. */
-package io.polarj.tools.sim;

@@ -1,2 +1,0 @@
-/** Rewrites the bytecode of PolarJ, its libraries and parts of the JDK for a simulation. */
-package io.polarj.tools.sim.rewrite;

@@ -1,2 +1,0 @@
-/** {@code polarj bench soak}: a long, steady workload under which no resource may grow. */
-package io.polarj.tools.soak;

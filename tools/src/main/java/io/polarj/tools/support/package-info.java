@@ -1,2 +1,0 @@
-/** How the campaigns run other programs and wait for conditions. */
-package io.polarj.tools.support;

@@ -1,8 +1,0 @@
-package io.polarj.tools.operator;
-
-import java.nio.file.Path;
-import org.jspecify.annotations.NullMarked;
-
-/** A backup that the operator has not deleted, and the rows that it must restore. */
-@NullMarked
-record Backup(Path target, String id, Rows rows) {}

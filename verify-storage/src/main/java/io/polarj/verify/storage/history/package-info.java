@@ -1,0 +1,2 @@
+/** Histories of client operations and their linearizability checker. */
+package io.polarj.verify.storage.history;

@@ -1,0 +1,2 @@
+/** The differential tester: random queries whose answers must agree across plans and servers. */
+package io.polarj.verify.differential;

@@ -1,0 +1,2 @@
+/** Runs generated statements as prepared statements. */
+package io.polarj.verify.prepared;

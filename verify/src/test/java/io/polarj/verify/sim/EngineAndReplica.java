@@ -1,0 +1,187 @@
+package io.polarj.verify.sim;
+
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.ReadMode;
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.Table;
+import io.polarj.engine.api.Transaction;
+import io.polarj.engine.api.TransactionEngine;
+import io.polarj.engine.instance.EngineConfig;
+import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.StoredDatabase;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
+import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.pfs.local.LocalFileSystem;
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.disk.Directories;
+import io.polarj.platform.loop.IdleMode;
+import io.polarj.platform.loop.ThreadLoop;
+import io.polarj.platform.net.Address;
+import io.polarj.platform.net.InProcessHub;
+import io.polarj.platform.net.InProcessNetwork;
+import io.polarj.replication.ReplicationSettings;
+import io.polarj.replication.primary.PrimaryReplication;
+import io.polarj.replication.replica.ReplicaLink;
+import io.polarj.replication.replica.ReplicaNode;
+import io.polarj.verify.sim.cluster.Plan;
+import io.polarj.verify.sim.os.Machine;
+import io.polarj.verify.sim.os.SimOs;
+import io.polarj.verify.sim.os.SimProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A simulated program: two threads increment counters on a primary engine, and a third reads them
+ * on a replica. It runs as many seeds as its plan has rounds, and its verdict lists their hashes.
+ */
+@NullMarked
+final class EngineAndReplica {
+  private static final Address PRIMARY = new Address("primary", 1);
+  private static final int ROWS = 4;
+  private static final int TRANSACTIONS = 10;
+
+  private final SimOs os;
+  private final Path directory;
+  private final InProcessHub hub = new InProcessHub();
+
+  private EngineAndReplica(SimOs os, Path directory) {
+    this.os = os;
+    this.directory = directory;
+  }
+
+  static String run(String encodedPlan, boolean debug) throws IOException {
+    Plan plan = Plan.decode(encodedPlan);
+    StringBuilder verdict = new StringBuilder("ok");
+    for (int i = 0; i < plan.rounds(); i++) {
+      SimOs os = new SimOs(plan.seed() + i);
+      SimProcess process = new Machine(os, "host", "").start("database");
+      Path directory = Files.createDirectory(Path.of("database"));
+      os.run(process, new EngineAndReplica(os, directory)::work)
+          .ifPresent(failure -> {
+            throw new AssertionError(failure.reason(), failure.cause().orElse(null));
+          });
+      process.kill();
+      Directories.delete(directory);
+      verdict.append(' ').append(Long.toHexString(os.scheduler().traceHash()));
+    }
+    return verdict.toString();
+  }
+
+  private void work() {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      PrimaryEngine primary = startPrimary();
+      ReplicaNode replica = startReplica();
+      List<Future<?>> clients =
+          List.of(
+              threads.submit(() -> increment(primary)),
+              threads.submit(() -> increment(primary)),
+              threads.submit(() -> read(replica.engine())));
+      for (Future<?> client : clients) {
+        client.get();
+      }
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private PrimaryEngine startPrimary() throws IOException {
+    PrimaryEngine engine =
+        StoredDatabase.create(
+            new LocalFileSystem(directory, false), EngineConfig.small(), FormatLevel.NEWEST);
+    ThreadLoop loop = ThreadLoop.start("primary", IdleMode.BLOCK);
+    var _ =
+        PrimaryReplication.start(
+            engine.redo(),
+            engine.bounds(),
+            new InProcessNetwork(hub, loop),
+            loop,
+            PRIMARY,
+            "primary:3306",
+            false,
+            ReplicationSettings.defaults());
+    ColumnType number = ColumnType.of(TypeKind.BIGINT);
+    engine.createSchema("s");
+    engine.createTable(
+        new TableDef(
+            0,
+            0,
+            "s",
+            "t",
+            List.of(ColumnDef.of("id", number, false), ColumnDef.of("n", number, false)),
+            List.of(new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(0, 0)))),
+            Map.of("ENGINE", "InnoDB")));
+    Transaction transaction = begin(engine);
+    for (long id = 0; id < ROWS; id++) {
+      engine.openTable(transaction, "s", "t").insert(transaction, new Object[] {id, 0L});
+    }
+    transaction.commit();
+    return engine;
+  }
+
+  private ReplicaNode startReplica() throws IOException, InterruptedException {
+    ThreadLoop loop = ThreadLoop.start("replica");
+    ReplicaNode replica =
+        ReplicaNode.start(
+            DatabaseStorage.onVolume(new LocalFileSystem(directory, true)),
+            new InProcessNetwork(hub, loop),
+            loop,
+            () -> PRIMARY,
+            new ReplicaLink.Identity(1, "replica", "replica:3306"),
+            EngineConfig.small(),
+            ReplicationSettings.defaults());
+    if (!replica.awaitServing(Duration.ofSeconds(10).toNanos())) {
+      throw new AssertionError(replica.status());
+    }
+    return replica;
+  }
+
+  private static void increment(Engine engine) {
+    for (int i = 0; i < TRANSACTIONS; i++) {
+      Transaction transaction = begin(engine);
+      Table table = engine.openTable(transaction, "s", "t");
+      long id = ThreadLocalRandom.current().nextLong(ROWS);
+      Row row = get(transaction, table, id, ReadMode.FOR_UPDATE);
+      table.update(transaction, row, new Object[] {id, (Long) row.get(1) + 1});
+      transaction.commit();
+    }
+  }
+
+  /** Reads until it has seen every increment. Each sum becomes part of the hash. */
+  private void read(Engine engine) {
+    TransactionEngine transactions = engine;
+    for (long sum = 0; sum != 2 * TRANSACTIONS; ) {
+      transactions.awaitLatestCommit(Duration.ofSeconds(10), () -> {});
+      Transaction transaction = begin(engine);
+      Table table = engine.openTable(transaction, "s", "t");
+      sum = 0;
+      for (long id = 0; id < ROWS; id++) {
+        sum += (Long) get(transaction, table, id, ReadMode.SNAPSHOT).get(1);
+      }
+      transaction.commit();
+      os.scheduler().trace(sum);
+    }
+  }
+
+  private static Row get(Transaction transaction, Table table, long id, ReadMode mode) {
+    return table.get(transaction, table.def().primary(), new Object[] {id}, mode);
+  }
+
+  private static Transaction begin(Engine engine) {
+    return engine.begin(IsolationLevel.REPEATABLE_READ, false);
+  }
+}
