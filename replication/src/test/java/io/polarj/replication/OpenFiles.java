@@ -2,8 +2,6 @@ package io.polarj.replication;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +16,8 @@ public final class OpenFiles {
   public static List<Path> below(Path directory) throws IOException {
     List<Path> open = new ArrayList<>();
     for (File descriptor : Objects.requireNonNull(new File("/proc/self/fd").listFiles())) {
-      try {
-        open.add(Files.readSymbolicLink(descriptor.toPath()));
-      } catch (NoSuchFileException closedMeanwhile) {
-        continue;
-      }
+      // Unlike toRealPath, this accepts a descriptor that was closed meanwhile.
+      open.add(descriptor.getCanonicalFile().toPath());
     }
     Path real = directory.toRealPath();
     return open.stream().filter(file -> file.startsWith(real)).toList();

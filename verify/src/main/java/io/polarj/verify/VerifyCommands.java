@@ -18,11 +18,10 @@ import picocli.CommandLine;
 public final class VerifyCommands implements CommandProvider {
   @Override
   public List<CommandLine> commands() {
-    CommandLine bench = new CommandLine(new BenchCommand());
-    bench.getSubcommands().get("scale").setCaseInsensitiveEnumValuesAllowed(true);
     return List.of(
         new CommandLine(new SimulationCommand()).setUnmatchedOptionsArePositionalParams(true),
-        bench
+        new CommandLine(new BenchCommand())
+            .setCaseInsensitiveEnumValuesAllowed(true)
             .addSubcommand(new BinlogChainCommand())
             .addSubcommand(new DifferentialCommand())
             .addSubcommand(new FaultsCommand())
