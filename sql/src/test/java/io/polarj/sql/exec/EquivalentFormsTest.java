@@ -228,6 +228,7 @@ final class EquivalentFormsTest {
   }
 
   @Test
+  @Tag("heavy")
   void planningOfCommonTablesWithDifferentConditionsIsPolynomial() {
     String level = "SELECT * FROM @ WHERE rider <> # UNION ALL SELECT * FROM @ WHERE rider <> -#";
     assertAtMostCubic(depth -> chain("SELECT rider, fare fares FROM trip", level, 2 * depth));

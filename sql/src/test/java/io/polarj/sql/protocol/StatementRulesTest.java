@@ -237,8 +237,11 @@ final class StatementRulesTest {
         SqlClient reader = new SqlClient(server.readOnlyPort, "root")) {
       assertThat(reader.error(call("refuse", QUERY))).isEqualTo(1290);
       assertThatThrownBy(() -> app.run(call("refuse", QUERY))).hasMessageContaining("SUPER");
-      assertThatThrownBy(() -> app.run("SELECT *" + RULES)).hasMessageContaining("PROCESS");
+      root.run(call("refuse", QUERY));
+      assertThat(app.rows("SELECT DB" + RULES)).isEmpty();
       root.run("GRANT SYSTEM_VARIABLES_ADMIN ON *.* TO app");
+      assertThat(app.rows("SELECT DB" + RULES)).hasSize(1);
+      root.run(call("drop_rule", QUERY));
       server.services.globals().confine();
 
       app.run(call("refuse", QUERY));

@@ -16,10 +16,11 @@ record RuleViews(NodeRules rules) {
   }
 
   private Stream<Row> rows(Session session) {
-    session
-        .privileges()
-        .requireGlobal(Privilege.PROCESS, Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN);
-    return rules.list().stream().map(RuleViews::row);
+    boolean visible =
+        session
+            .privileges()
+            .allowsGlobal(Privilege.PROCESS, Privilege.SUPER, Privilege.SYSTEM_VARIABLES_ADMIN);
+    return visible ? rules.list().stream().map(RuleViews::row) : Stream.empty();
   }
 
   private static Row row(RuleStatus status) {
