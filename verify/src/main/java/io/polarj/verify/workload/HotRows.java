@@ -148,7 +148,7 @@ final class HotRows implements ClientGroup {
         statement.execute("DELETE FROM %s WHERE id = %d".formatted(table, id));
         return balance;
       }
-      long amount = 1 + random.nextInt(100);
+      long amount = 1L + random.nextInt(100);
       write(id, balance, -amount);
       return amount;
     }

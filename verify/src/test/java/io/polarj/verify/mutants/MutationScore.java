@@ -152,7 +152,8 @@ final class MutationScore implements Callable<Integer> {
     }
     return classes.values().stream()
         .sorted(
-            Comparator.comparing(TestClass::tier).thenComparing(test -> !Sample.covers(test.key)))
+            Comparator.comparingInt(TestClass::tier)
+                .thenComparing(test -> !Sample.covers(test.key)))
         .toList();
   }
 

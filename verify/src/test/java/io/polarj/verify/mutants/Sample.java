@@ -60,7 +60,7 @@ record Sample(Path root, List<GeneratedMutant> mutants, int population) {
             .limit(size)
             .sorted(
                 Comparator.comparing(GeneratedMutant::className)
-                    .thenComparing(GeneratedMutant::line))
+                    .thenComparingInt(GeneratedMutant::line))
             .toList();
     return new Sample(root, drawn, all.size());
   }

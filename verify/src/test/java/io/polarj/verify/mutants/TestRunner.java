@@ -10,6 +10,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 interface TestRunner {
   /**
+   * The outcome of a run.
+   *
    * @param started the methods that began, in order
    * @param reached the enabled mutants whose code ran
    */

@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,7 +110,7 @@ final class Worker {
 
   private static Stream<String> methodOf(TestIdentifier test) {
     if (test.getSource().orElse(null) instanceof MethodSource method) {
-      String parameters = method.getMethodParameterTypes().replace(" ", "");
+      String parameters = Objects.requireNonNull(method.getMethodParameterTypes()).replace(" ", "");
       return Stream.of(
           method.getClassName() + "#" + method.getMethodName() + "(" + parameters + ")");
     }
