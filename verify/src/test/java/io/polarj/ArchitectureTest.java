@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -22,11 +23,14 @@ import io.polarj.sql.context.Store;
 import io.polarj.sql.session.SessionTables;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -297,11 +301,18 @@ class ArchitectureTest {
   }
 
   private static DescribedPredicate<JavaMethodCall> calls(String owners, String methods) {
+    return accesses(owners + "." + methods, "(" + owners + ")\\.(" + methods + ")").forSubtype();
+  }
+
+  /** Matches each distinct {@code OWNER.MEMBER} once, because most have many accesses. */
+  private static DescribedPredicate<JavaAccess<?>> accesses(String description, String members) {
+    Predicate<String> matches = Pattern.compile(members).asMatchPredicate();
+    Map<String, Boolean> known = new HashMap<>();
     return DescribedPredicate.describe(
-        owners + "." + methods,
-        call ->
-            call.getTargetOwner().getName().matches(owners)
-                && call.getTarget().getName().matches(methods));
+        description,
+        access ->
+            known.computeIfAbsent(
+                access.getTargetOwner().getName() + "." + access.getName(), matches::test));
   }
 
   @Test
@@ -440,15 +451,12 @@ class ArchitectureTest {
         .haveNameNotMatching(named(readers))
         .should()
         .accessTargetWhere(
-            DescribedPredicate.describe(
+            accesses(
                 "the wall clock",
-                access ->
-                    (access.getTargetOwner().getName() + "." + access.getName())
-                        .matches(
-                            "java\\.lang\\.System\\.currentTimeMillis|java\\.time\\..*\\.(now|system.*(UTC|Zone))"
-                                + "|java\\.time\\.(Clock|InstantSource)\\.system|java\\.util\\.Calendar\\.getInstance"
-                                + "|java\\.(nio\\.file\\.Files\\.getLastModifiedTime|io\\.File\\.lastModified)"
-                                + "|io\\.polarj\\.platform\\.clock\\.(System)?Clock\\.wall.*")))
+                "java\\.lang\\.System\\.currentTimeMillis|java\\.time\\..*\\.(now|system.*(UTC|Zone))"
+                    + "|java\\.time\\.(Clock|InstantSource)\\.system|java\\.util\\.Calendar\\.getInstance"
+                    + "|java\\.(nio\\.file\\.Files\\.getLastModifiedTime|io\\.File\\.lastModified)"
+                    + "|io\\.polarj\\.platform\\.clock\\.(System)?Clock\\.wall.*"))
         .because("ages come from DatabaseClock or ClockHistory, and deadlines from nanoTime")
         .check(CLASSES);
   }
@@ -473,14 +481,11 @@ class ArchitectureTest {
         .haveNameNotMatching(named(allowed))
         .should()
         .accessTargetWhere(
-            DescribedPredicate.describe(
+            accesses(
                 "files, programs, connections or the environment",
-                access ->
-                    (access.getTargetOwner().getName() + "." + access.getName())
-                        .matches(
-                            ".*\\.(Files|PrivateFiles|ProcessBuilder|URL|HttpClient|DriverManager)\\..*"
-                                + "|java\\.io\\.(RandomAccess)?File\\w*\\.<init>|java\\.net\\.Socket\\.<init>"
-                                + "|java\\.nio\\..*Channel\\.open|java\\.lang\\.(Runtime\\.exec|System\\.getenv)")))
+                ".*\\.(Files|PrivateFiles|ProcessBuilder|URL|HttpClient|DriverManager)\\..*"
+                    + "|java\\.io\\.(RandomAccess)?File\\w*\\.<init>|java\\.net\\.Socket\\.<init>"
+                    + "|java\\.nio\\..*Channel\\.open|java\\.lang\\.(Runtime\\.exec|System\\.getenv)"))
         .check(CLASSES);
   }
 
@@ -489,9 +494,11 @@ class ArchitectureTest {
    */
   @Test
   void everyWriterOfLocalFilesClaimsItsSpace() {
-    String opens =
-        "java\\.nio\\.file\\.Files\\.(write.*|copy|new(OutputStream|BufferedWriter|ByteChannel))"
-            + "|java\\.nio\\..*FileChannel\\.open|java\\.io\\.(RandomAccessFile|FileOutputStream|FileWriter)\\.<init>";
+    var opens =
+        accesses(
+            "a way to open a file",
+            "java\\.nio\\.file\\.Files\\.(write.*|copy|new(OutputStream|BufferedWriter|ByteChannel))"
+                + "|java\\.nio\\..*FileChannel\\.open|java\\.io\\.(RandomAccessFile|FileOutputStream|FileWriter)\\.<init>");
     assertThat(
             CLASSES.stream()
                 .filter(type ->
@@ -504,11 +511,7 @@ class ArchitectureTest {
                             "backup",
                             "platform.spill")
                         .anyMatch(module -> in(type, module)))
-                .filter(type ->
-                    type.getAccessesFromSelf().stream()
-                        .anyMatch(access ->
-                            (access.getTargetOwner().getName() + "." + access.getName())
-                                .matches(opens))))
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(opens)))
         .isNotEmpty()
         .allMatch(type ->
             type.getMethodCallsFromSelf().stream().anyMatch(calls(".*\\.LocalSpace", "claim.*")));
@@ -525,11 +528,10 @@ class ArchitectureTest {
         .orShould()
         .callMethodWhere(calls("com\\.sun\\.net\\.httpserver\\.Https?Server", "create"))
         .check(CLASSES);
+    var accepts = calls("java\\..*Server\\w*Socket\\w*", "accept");
     assertThat(
             CLASSES.stream()
-                .filter(type ->
-                    type.getMethodCallsFromSelf().stream()
-                        .anyMatch(calls("java\\..*Server\\w*Socket\\w*", "accept"))))
+                .filter(type -> type.getMethodCallsFromSelf().stream().anyMatch(accepts)))
         .isNotEmpty()
         .allMatch(type ->
             type.getMethodCallsFromSelf().stream()
