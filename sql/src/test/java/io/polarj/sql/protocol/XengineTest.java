@@ -3,6 +3,11 @@ package io.polarj.sql.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.polarj.engine.instance.LsmShrinker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** ENGINE=XENGINE, HOT_PARTITIONS and COLD_STORAGE, as a client sees them. */
 @Tag("slow")
@@ -145,6 +151,11 @@ class XengineTest {
 
   @Test
   void shrinkingGivesWayToDdl() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger(LsmShrinker.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.setLevel(Level.INFO);
+    logger.addAppender(log);
     try (Connection snapshot = DriverManager.getConnection(server.mariadbUrl(""))) {
       run(snapshot, "START TRANSACTION WITH CONSISTENT SNAPSHOT");
       fillAndCompact("");
@@ -157,9 +168,15 @@ class XengineTest {
               server.engine.metadataLocks().stream()
                   .anyMatch(lock -> lock.mode().equals("SHARED_UPGRADABLE")));
 
-      run("SET lock_wait_timeout = 10");
       run("ALTER TABLE t COMMENT 'not delayed'");
       assertThat(shrunk.get()).isZero();
+      // A rebuild that does not give way ends with a timeout.
+      assertThat(log.list)
+          .map(ILoggingEvent::getFormattedMessage)
+          .anyMatch(line -> line.endsWith("is postponed: interrupted"));
+    } finally {
+      logger.detachAppender(log);
+      logger.setLevel(null);
     }
   }
 
