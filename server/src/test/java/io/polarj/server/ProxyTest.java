@@ -524,4 +524,34 @@ final class ProxyTest {
             () -> assertThat(cluster.tool("status").out()).containsPattern("proxy +" + address));
     assertThat(cluster.tool("status", "--json").out()).contains(address);
   }
+
+  @Test
+  void idleSessionsLeaveNoReceiptsInTheRedo() throws Exception {
+    List<SqlSession> idle = new ArrayList<>();
+    try (SqlSession direct = cluster.direct()) {
+      for (int i = 0; i < 40; i++) {
+        idle.add(cluster.open("mariadb", ""));
+        idle.getLast().run("INSERT INTO t (v) VALUES ('idle')");
+      }
+      // Each receipt takes about 100 bytes of every checkpoint's record.
+      ProxiedCluster.await().until(() -> redoOfAWriteAndItsCheckpoint(direct) < 2000);
+    } finally {
+      for (SqlSession session : idle) {
+        session.close();
+      }
+    }
+  }
+
+  private static long redoOfAWriteAndItsCheckpoint(SqlSession direct) {
+    long before = logPosition(direct, "Log sequence number");
+    direct.run("INSERT INTO t (v) VALUES ('direct')");
+    long written = logPosition(direct, "Log sequence number");
+    ProxiedCluster.await().until(() -> logPosition(direct, "Last checkpoint at") >= written);
+    return logPosition(direct, "Log sequence number") - before;
+  }
+
+  private static long logPosition(SqlSession direct, String label) {
+    String status = direct.run("SHOW ENGINE INNODB STATUS");
+    return Long.parseLong(status.replaceAll("(?s).*" + label + " +(\\d+).*", "$1"));
+  }
 }

@@ -6,6 +6,8 @@ import java.util.List;
 
 /** A session's open links: at most one to the primary, and one to each replica that it has used. */
 final class Legs {
+  private static final long IDLE_RECEIPT_NANOS = 1_000_000_000L;
+
   /** A link with the session's instance at its other end. */
   static final class Leg {
     final Backend backend;
@@ -29,6 +31,9 @@ final class Legs {
 
     /** See {@link LinkFrame.Status#receiptPosition}. */
     boolean acceptsTickets;
+
+    /** See {@link LinkFrame.Status#holdsReceipt}. */
+    boolean holdsReceipt;
 
     /** Whether the client's next packet was sent before the node asked for it. */
     boolean sentAhead;
@@ -54,8 +59,20 @@ final class Legs {
       declinesReports = status.declinesReports();
       restrictsReads = status.restrictsReads();
       restartable = status.restartable();
+      holdsReceipt = status.holdsReceipt();
       acceptsTickets = !status.receiptPosition().equals(LinkFrame.Position.NONE);
       backend.advanceReceiptPosition(status.receiptPosition());
+    }
+
+    /**
+     * Call it while the session has no command. The primary logs a receipt again at each
+     * checkpoint. A busy session needs no signal, because its next command releases the receipt.
+     */
+    void releaseIdleReceipt(long nowNanos) {
+      if (holdsReceipt && nowNanos - usedNanos >= IDLE_RECEIPT_NANOS) {
+        holdsReceipt = false;
+        link.send(LinkFrame.Signal.HAS_REPLY);
+      }
     }
 
     /** Sets whether this session counts towards the backend's load. */

@@ -250,6 +250,9 @@ public final class ProxySession {
     if (stuck || (gone && leg.home())) {
       lost(leg);
     } else if (leg.home()) {
+      if (request == null && running == null && leg != transaction.holder()) {
+        leg.releaseIdleReceipt(now);
+      }
       if (leg.acceptsTickets
           && leg != running
           && leg != transaction.holder()

@@ -128,7 +128,8 @@ final class LostNodeTest extends ScriptedCluster {
         true,
         restartable,
         position,
-        false);
+        false,
+        !position.equals(Position.NO_COMMITS));
   }
 
   private void connectWithReceipts() {
@@ -156,6 +157,30 @@ final class LostNodeTest extends ScriptedCluster {
     client.query("DELETE");
     assertThat(lastTicket())
         .isEqualTo(new Ticket(3, Position.NONE, false, false, false, List.of()));
+  }
+
+  @Test
+  void aReceiptIsReleasedOnceAndOnlyWhileNoCommandIsInDoubt() {
+    connectWithReceipts();
+    Client.FakeLink first = client.query("INSERT");
+    elapse(TimeUnit.SECONDS.toNanos(2));
+    assertThat(first.frames).doesNotContain(LinkFrame.Signal.HAS_REPLY);
+    promote("b", "c");
+    Client.FakeLink second = client.running;
+    elapse(TimeUnit.SECONDS.toNanos(2));
+    assertThat(second.frames).doesNotContain(LinkFrame.Signal.HAS_REPLY);
+
+    second.report(Outcome.DONE, idleStatus);
+    elapse(TimeUnit.SECONDS.toNanos(2));
+    elapse(TimeUnit.SECONDS.toNanos(2));
+    assertThat(second.frames).filteredOn(LinkFrame.Signal.HAS_REPLY::equals).hasSize(1);
+  }
+
+  @Test
+  void aNodeOfAnEarlierReleaseGetsNoSignalThatItDoesNotKnow() {
+    Client.FakeLink link = client.run("INSERT", IDLE);
+    elapse(TimeUnit.SECONDS.toNanos(2));
+    assertThat(link.frames).doesNotContain(LinkFrame.Signal.HAS_REPLY);
   }
 
   @Test

@@ -66,6 +66,7 @@ final class ProxySessionTest extends ScriptedCluster {
             true,
             false,
             Position.NONE,
+            false,
             false));
     client.fetchesPositions = true;
     assertThat(positionSentTo(client.run("SELECT", IDLE))).isEqualTo(Position.NONE);
@@ -110,6 +111,7 @@ final class ProxySessionTest extends ScriptedCluster {
             true,
             false,
             Position.NONE,
+            false,
             false));
     client.run("SELECT 3", IDLE);
     client.run("START TRANSACTION READ ONLY", IN_TRANSACTION);

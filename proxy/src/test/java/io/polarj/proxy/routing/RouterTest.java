@@ -210,6 +210,7 @@ final class RouterTest extends ScriptedCluster {
             false,
             false,
             Position.NONE,
+            false,
             false));
     assertThat(route(false)).matches("[bc]");
   }

@@ -44,13 +44,49 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class ScriptedCluster {
   static final Status IDLE =
       new Status(
-          false, false, true, false, 3600, 1 << 20, true, true, true, false, Position.NONE, false);
+          false,
+          false,
+          true,
+          false,
+          3600,
+          1 << 20,
+          true,
+          true,
+          true,
+          false,
+          Position.NONE,
+          false,
+          false);
   static final Status IN_TRANSACTION =
       new Status(
-          true, false, true, false, 3600, 1 << 20, true, true, true, false, Position.NONE, false);
+          true,
+          false,
+          true,
+          false,
+          3600,
+          1 << 20,
+          true,
+          true,
+          true,
+          false,
+          Position.NONE,
+          false,
+          false);
   static final Status WITHHOLDING =
       new Status(
-          false, true, true, false, 3600, 1 << 20, true, true, true, false, Position.NONE, false);
+          false,
+          true,
+          true,
+          false,
+          3600,
+          1 << 20,
+          true,
+          true,
+          true,
+          false,
+          Position.NONE,
+          false,
+          false);
   static final Status RELEASE_0_4 =
       new Status(
           false,
@@ -64,6 +100,7 @@ abstract class ScriptedCluster {
           false,
           false,
           Position.NONE,
+          false,
           false);
   static final StateKey X = Kind.USER_VARIABLE.key("x");
 

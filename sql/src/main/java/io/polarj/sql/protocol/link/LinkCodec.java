@@ -158,7 +158,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     out.writeByte(report.restSequence()).writeBoolean(status.strict());
     out.writeBoolean(status.declinesReports()).writeBoolean(status.restrictsReads());
     writePosition(out.writeBoolean(status.restartable()), status.receiptPosition());
-    out.writeBoolean(status.clientReplays());
+    out.writeBoolean(status.clientReplays()).writeBoolean(status.holdsReceipt());
   }
 
   private static void writeTicket(ByteBuf out, Ticket ticket) {
@@ -314,6 +314,7 @@ public final class LinkCodec extends ByteToMessageDecoder {
     boolean restartable = in.isReadable() && in.readBoolean();
     Position receiptPosition = in.isReadable() ? readPosition(in) : Position.NONE;
     boolean clientReplays = in.isReadable() && in.readBoolean();
+    boolean holdsReceipt = in.isReadable() && in.readBoolean();
     Status status =
         new Status(
             holdsNode,
@@ -327,7 +328,8 @@ public final class LinkCodec extends ByteToMessageDecoder {
             restrictsReads,
             restartable,
             receiptPosition,
-            clientReplays);
+            clientReplays,
+            holdsReceipt);
     return new Report(outcome, status, changes, endedTransaction, rest, restSequence);
   }
 

@@ -57,6 +57,8 @@ public sealed interface LinkFrame {
    *     transaction and its cursors
    * @param receiptPosition precedes all later commits; NONE unless the node accepts {@link Ticket}s
    * @param clientReplays whether the client needs a {@code ReplayGuard}. Release 0.6 never says so.
+   * @param holdsReceipt whether the node expects {@link Signal#HAS_REPLY}, which release 0.6 does
+   *     not know
    */
   record Status(
       boolean holdsNode,
@@ -70,7 +72,8 @@ public sealed interface LinkFrame {
       boolean restrictsReads,
       boolean restartable,
       Position receiptPosition,
-      boolean clientReplays) {}
+      boolean clientReplays,
+      boolean holdsReceipt) {}
 
   /**
    * Identifies a command within its session, so that it takes effect at most once (P1).
@@ -259,6 +262,10 @@ public sealed interface LinkFrame {
      * Like {@link #SIDE_EFFECT}, but inside a function or trigger. Those cannot commit, so a
      * receipt still shows the statement's outcome.
      */
-    NESTED_EFFECT
+    NESTED_EFFECT,
+    /**
+     * The proxy has the replies to all commands so far, and will look up none of their receipts.
+     */
+    HAS_REPLY
   }
 }

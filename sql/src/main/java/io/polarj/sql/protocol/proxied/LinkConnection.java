@@ -178,6 +178,7 @@ final class LinkConnection implements ServedConnection {
       case LinkFrame.Activity(String node, String sql, long elapsedMillis) ->
           session.statement().runsElsewhere(node, sql, elapsedMillis);
       case Signal.WANT_POSITION -> packets.send(receiptPosition());
+      case Signal.HAS_REPLY -> releaseReceipt();
       case Signal.CLOSE -> {
         releaseReceipt();
         client.endsInOrder();
@@ -506,7 +507,8 @@ final class LinkConnection implements ServedConnection {
             && !state.withholdsEssentials()
             && !session.transactions().changedTemporaryRows(),
         receiptPosition(),
-        clientReplays);
+        clientReplays,
+        hasReceipt && receipts().isPresent());
   }
 
   /** Hands the session to the proxy. Closing first could discard the report in transit. */
