@@ -112,6 +112,12 @@ final class CacheClusterTest {
       cluster.tool("switchover").done();
       awaitStatus(proxy, PAGES, 4096);
       assertThat(proxy.run(COUNT)).isEqualTo("%d", 1 << doublings);
+
+      // The promoted node's reader keeps a part of the pool, until the node is a replica again.
+      proxy.run("SET PERSIST polarj_replica_buffer_pool_size = 1 << 30");
+      awaitStatus(replica, PAGES, 4096);
+      cluster.tool("switchover").done();
+      awaitStatus(replica, PAGES, 65536);
     }
   }
 

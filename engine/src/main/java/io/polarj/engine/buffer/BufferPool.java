@@ -125,30 +125,28 @@ public final class BufferPool implements AutoCloseable {
       if (closed) {
         return true;
       }
+      keepFramesForReads(frameCount);
       retarget(frameCount);
       if (frames.count() > frameCount) {
-        removeFreeSurplus();
-        frames.shrink(this::frameToRemove, this::addFree);
+        frames.shrink(frame -> mayShrink() && claimFree(frame), this::frameToRemove, this::addFree);
       }
       return frames.count() == frameCount;
+    }
+  }
+
+  /** A smaller target ends the creation of frames, and all that exist may be dirty. */
+  private void keepFramesForReads(int frameCount) {
+    for (Frame frame;
+        Math.max(frameCount, frames.existing()) - dirtyCount() < frameCount / 8
+            && (frame = frames.create()) != null; ) {
+      addFree(frame);
     }
   }
 
   private void retarget(int frameCount) {
     table.growFor(frameCount);
     lru.resize(frameCount);
-    frames.retarget(frameCount, this::addFree);
-  }
-
-  private void removeFreeSurplus() {
-    Frame frame;
-    for (int left = freeCount.get();
-        left > 0 && mayShrink() && (frame = pollFree()) != null;
-        left--) {
-      if (!frames.removeIfSurplus(frame)) {
-        addFree(frame);
-      }
-    }
+    frames.retarget(frameCount);
   }
 
   /** Reads need clean frames, also while no page can be written. */
@@ -181,7 +179,7 @@ public final class BufferPool implements AutoCloseable {
 
   /** Makes dirty pages evictable. The caller closes the result. */
   EvictionCleaner startCleaning(PageCleaner pageCleaner, BackgroundThreads threads) {
-    cleaner = new EvictionCleaner(lru, frames::target, freeCount::get, pageCleaner, threads);
+    cleaner = new EvictionCleaner(lru, frames::target, this::freeFrames, pageCleaner, threads);
     return cleaner;
   }
 
@@ -193,26 +191,25 @@ public final class BufferPool implements AutoCloseable {
   /** Loads the remaining inherited pages into free frames, then releases the replica's pool. */
   public void loadInherited(BooleanSupplier cancelled) {
     try (InheritedPages pages = loader.inherited) {
-      for (long pageId : pages.remaining()) {
-        if (free.isEmpty() || cancelled.getAsBoolean()) {
-          return;
-        }
-        if (tablespaces.exists(PageId.space(pageId))) {
+      pages.forEachRemaining(pageId -> {
+        boolean continues = hasFreeFrames(1) && !cancelled.getAsBoolean();
+        if (continues && hasTablespace(pageId)) {
           fix(pageId, true).unfix();
         }
-      }
+        return continues;
+      });
     } finally {
       loader.inherited = InheritedPages.none();
     }
   }
 
-  void forEachCached(LongConsumer action) {
-    frames.forEach(frame -> {
-      long pageId = frame.pageId;
-      if (pageId != PageId.NONE) {
-        action.accept(pageId);
-      }
-    });
+  Lru lru() {
+    return lru;
+  }
+
+  /** The frames that take memory. The others are created when they are first needed. */
+  public int existingFrames() {
+    return frames.existing();
   }
 
   FlushList flushList() {
@@ -270,7 +267,7 @@ public final class BufferPool implements AutoCloseable {
         "Innodb_buffer_pool_pages_total",
         (long) frames.count(),
         "Innodb_buffer_pool_pages_free",
-        (long) freeCount.get(),
+        (long) freeFrames(),
         "Innodb_buffer_pool_pages_dirty",
         (long) dirtyCount(),
         "Innodb_buffer_pool_read_requests",
@@ -388,6 +385,7 @@ public final class BufferPool implements AutoCloseable {
           && PageBytes.lsn(frame.memory) <= durableLsn) {
         hot.add(pageId);
       }
+      return true;
     });
     return hot.build().toArray();
   }
@@ -403,7 +401,7 @@ public final class BufferPool implements AutoCloseable {
   }
 
   boolean hasFreeFrames(int count) {
-    return freeCount.get() >= count;
+    return freeFrames() >= count;
   }
 
   boolean hasTablespace(long pageId) {
@@ -542,22 +540,41 @@ public final class BufferPool implements AutoCloseable {
 
   private void addFree(Frame frame) {
     freeCount.incrementAndGet();
+    frame.markFree();
     free.add(frame);
   }
 
-  private Frame pollFree() {
-    Frame frame = free.poll();
-    if (frame != null) {
+  private boolean claimFree(Frame frame) {
+    boolean claimed = frame.tryTakeFree();
+    if (claimed) {
       freeCount.decrementAndGet();
     }
-    return frame;
+    return claimed;
+  }
+
+  /** The list may still contain frames that shrinking has claimed. */
+  private Frame pollFree() {
+    for (Frame frame; (frame = free.poll()) != null; ) {
+      if (claimFree(frame)) {
+        return frame;
+      }
+    }
+    Frame created = frames.create();
+    if (created != null) {
+      loader.inherited.yieldMemory(frames.existing(), frames.target());
+    }
+    return created;
+  }
+
+  private int freeFrames() {
+    return freeCount.get() + frames.vacant();
   }
 
   /** A free or evicted frame. Null if every page is fixed, or dirty and not yet writable. */
   Frame tryObtainFrame() {
     EvictionCleaner cleaning = cleaner;
     if (cleaning == null) {
-      return takeFrame(frames.count());
+      return takeFrame(frames.existing());
     }
     cleaning.wakeIfDue();
     Frame frame = takeFrame(Lru.QUICK_SCAN);
@@ -565,7 +582,7 @@ public final class BufferPool implements AutoCloseable {
       frameWaits.increment();
       round = cleaning.awaitRound();
       // While pages cannot be written, reads must use any clean frame.
-      frame = takeFrame(round == Round.CLEANED ? Lru.QUICK_SCAN : frames.count());
+      frame = takeFrame(round == Round.CLEANED ? Lru.QUICK_SCAN : frames.existing());
     }
     if (frame == null) {
       cleaning.requireHealthy();
@@ -599,7 +616,7 @@ public final class BufferPool implements AutoCloseable {
     Tablespace space = tablespaces.forget(spaceId);
     loader.spaceDropped(spaceId);
     long pages = table.forgetSpace(spaceId);
-    if (pages < frames.count()) {
+    if (pages < frames.existing()) {
       for (int pageNo = 0; pageNo < pages; pageNo++) {
         discardIfIn(spaceId, table.findLocked(PageId.of(spaceId, pageNo)));
       }

@@ -10,11 +10,13 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * A page-sized slot of the buffer pool. {@code fixes} is the fix count, or -1 while the frame is
- * free or being reassigned. {@code latch} guards the content and may be taken only while the frame
- * is fixed.
+ * A page-sized slot of the buffer pool. {@code fixes} is the fix count, or negative while the frame
+ * is free or being reassigned. {@code latch} guards the content and may be taken only while the
+ * frame is fixed.
  */
 public final class Frame {
+  private static final int TAKEN = -1;
+  private static final int FREE = -2;
   private static final VarHandle FIXES;
 
   static {
@@ -32,7 +34,7 @@ public final class Frame {
 
   final StampedLock latch = new StampedLock();
   volatile long pageId = PageId.NONE;
-  private volatile int fixes = -1;
+  private volatile int fixes = TAKEN;
 
   /** The next frame in the page table's chain. Written under the chain's lock. */
   volatile Frame hashNext;
@@ -130,7 +132,16 @@ public final class Frame {
 
   /** Takes an unfixed frame for reuse, so that it cannot be fixed. */
   boolean tryTake() {
-    return fixes == 0 && FIXES.compareAndSet(this, 0, -1);
+    return fixes == 0 && FIXES.compareAndSet(this, 0, TAKEN);
+  }
+
+  /** Offers a taken frame to {@link #tryTakeFree}. */
+  void markFree() {
+    fixes = FREE;
+  }
+
+  boolean tryTakeFree() {
+    return FIXES.compareAndSet(this, FREE, TAKEN);
   }
 
   /**

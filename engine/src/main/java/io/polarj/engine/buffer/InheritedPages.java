@@ -1,33 +1,48 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.page.PageId;
+import io.polarj.engine.page.PageLayout;
+import io.polarj.engine.page.PageSet;
 import java.lang.foreign.MemorySegment;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 
 /**
  * The pages that a promoted node's replica has cached. The primary's pool copies them instead of
  * reading storage. Each page can be taken only on its first load: after that the primary may have
- * changed it. Thread-safe.
+ * changed it. The replica's pool shrinks as the primary's fills, so that both together need little
+ * more memory than the larger one. Thread-safe.
  */
 public final class InheritedPages implements AutoCloseable {
+  private static final long MIN_KEPT_BYTES = 32 << 20;
+  private static final int SHRINK_STEP_FRAMES = 256;
+
   private final BufferPool source;
+  private final int sourceFrames;
   private final long appliedLsn;
   private final Runnable release;
-  private final Set<Long> untouched = ConcurrentHashMap.newKeySet();
-  private boolean closed;
+  private final PageSet taken = new PageSet();
+  private volatile boolean closed;
 
   /** {@code source} must stay open until {@code release} is called. */
   public InheritedPages(BufferPool source, long appliedLsn, Runnable release) {
     this.appliedLsn = appliedLsn;
     this.source = source;
     this.release = release;
-    if (source != null) {
-      source.forEachCached(untouched::add);
-    }
+    sourceFrames = source == null ? 0 : source.frameCount();
   }
 
   public static InheritedPages none() {
     return new InheritedPages(null, 0, () -> {});
+  }
+
+  /** The part of a replica's pool that remains for its readers while its node is the primary. */
+  public static long keptBytes(long replicaPoolBytes) {
+    return Math.max(replicaPoolBytes / 16, Math.min(replicaPoolBytes, MIN_KEPT_BYTES));
+  }
+
+  /** The most memory that the two pools of a promoted node take together. */
+  public static double peakBytes(long primaryPoolBytes, long replicaPoolBytes) {
+    return (double) Math.max(primaryPoolBytes, replicaPoolBytes) + keptBytes(replicaPoolBytes);
   }
 
   /** Every page has all changes up to this LSN. */
@@ -35,38 +50,91 @@ public final class InheritedPages implements AutoCloseable {
     return appliedLsn;
   }
 
-  /** A live view of the pages that the primary has not loaded yet. */
-  Iterable<Long> remaining() {
-    return untouched;
+  private boolean available() {
+    return source != null && !closed;
+  }
+
+  /**
+   * Visits the pages that the primary has not loaded yet, the most recently used first, until the
+   * action returns false.
+   */
+  void forEachRemaining(LongPredicate action) {
+    if (available()) {
+      source
+          .lru()
+          .forEachNewestFirst(frame -> {
+            long pageId = frame.pageId;
+            return !closed && (pageId == PageId.NONE || isTaken(pageId) || action.test(pageId));
+          });
+    }
+  }
+
+  private boolean isTaken(long pageId) {
+    synchronized (taken) {
+      return taken.contains(pageId);
+    }
   }
 
   /** Marks the page as loaded. Returns whether {@link #copy} may be used for this load. */
   boolean take(long pageId) {
-    return untouched.remove(pageId);
+    if (!available()) {
+      return false;
+    }
+    synchronized (taken) {
+      return taken.add(pageId);
+    }
   }
 
   /** Excludes a page that has changed since the replica cached it. */
   public void discard(long pageId) {
-    untouched.remove(pageId);
+    take(pageId);
   }
 
-  /** Returns false if the replica no longer has the page. */
+  /** Returns false if the replica does not have the page. */
   synchronized boolean copy(long pageId, MemorySegment target) {
-    Frame frame = closed || source == null ? null : source.fixIfCached(pageId);
+    Frame frame = available() ? source.fixIfCached(pageId) : null;
     if (frame == null) {
       return false;
     }
-    long stamp = frame.latch.readLock();
     try {
-      target.copyFrom(frame.memory);
-      return frame.loadError == null;
+      // Waiting for the replica's read from storage would hold up all other loads.
+      return !frame.loading && copyLoaded(frame, target);
     } finally {
-      frame.latch.unlockRead(stamp);
       frame.unfix();
     }
   }
 
-  public synchronized boolean closed() {
+  private boolean copyLoaded(Frame frame, MemorySegment target) {
+    long stamp = frame.latch.readLock();
+    try {
+      target.copyFrom(frame.memory);
+      source.lru().makeCold(frame);
+      return frame.loadError == null;
+    } finally {
+      frame.latch.unlockRead(stamp);
+    }
+  }
+
+  /** Shrinks the replica's pool, now that the primary's uses {@code used} of its frames. */
+  void yieldMemory(int used, int frames) {
+    if (!available()) {
+      return;
+    }
+    int kept = BufferPool.framesFor(keptBytes((long) sourceFrames * PageLayout.PAGE_BYTES));
+    int allowed = Math.max(kept, Math.max(frames, sourceFrames) - used);
+    if (source.frameCount() - allowed >= SHRINK_STEP_FRAMES) {
+      shrinkTo(allowed);
+    }
+  }
+
+  /** The next step continues where a fixed page has stopped this one. */
+  private synchronized void shrinkTo(int frames) {
+    if (!closed && frames < source.frameCount()) {
+      source.resize(frames);
+    }
+  }
+
+  public boolean closed() {
     return closed;
   }
 
@@ -74,7 +142,6 @@ public final class InheritedPages implements AutoCloseable {
   public synchronized void close() {
     if (!closed) {
       closed = true;
-      untouched.clear();
       release.run();
     }
   }

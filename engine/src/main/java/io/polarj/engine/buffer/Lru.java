@@ -2,7 +2,7 @@ package io.polarj.engine.buffer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * An LRU list with midpoint insertion, so that a scan does not evict the working set. A page enters
@@ -82,6 +82,14 @@ final class Lru {
     link(frame, aged);
   }
 
+  /** Makes the page one of the next victims, unless it is used again. */
+  synchronized void makeCold(Frame frame) {
+    if (frame.inLru) {
+      unlink(frame);
+      link(frame, cold);
+    }
+  }
+
   synchronized void remove(Frame frame) {
     if (frame.inLru) {
       unlink(frame);
@@ -89,15 +97,17 @@ final class Lru {
   }
 
   /**
-   * Visits the frames from the most to the least recently used. The action runs without the lock,
-   * so a frame that moves meanwhile may be missed or visited again.
+   * Visits the frames from the most to the least recently used, until the action returns false. The
+   * action runs without the lock, so a frame that moves meanwhile may be missed or visited again.
    */
-  void forEachNewestFirst(Consumer<Frame> action) {
+  void forEachNewestFirst(Predicate<Frame> action) {
     synchronized (walking) {
       for (Frame list : List.of(young, aged, cold)) {
         beginWalk(list);
         for (List<Frame> slice = nextSlice(list); !slice.isEmpty(); slice = nextSlice(list)) {
-          slice.forEach(action);
+          if (!slice.stream().allMatch(action)) {
+            return;
+          }
         }
       }
     }

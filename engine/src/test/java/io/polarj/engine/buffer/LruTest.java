@@ -67,7 +67,7 @@ class LruTest {
       if (walked.isEmpty()) {
         newer.forEach(lru::remove);
       }
-      walked.add(frame);
+      return walked.add(frame);
     });
 
     assertThat(walked)

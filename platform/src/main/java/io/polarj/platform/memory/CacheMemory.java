@@ -45,13 +45,18 @@ public final class CacheMemory {
   }
 
   /** Returns this slot and all later ones to the kernel. Their content is then undefined. */
-  public synchronized void discardFrom(int number) {
-    long offset = Math.ceilDiv((long) number * slotBytes, RELEASE_BYTES) * RELEASE_BYTES;
-    for (MemorySegment extent : extents) {
-      if (offset < EXTENT_BYTES) {
-        LazyMemory.discard(extent.asSlice(Math.max(0, offset)));
-      }
-      offset -= EXTENT_BYTES;
+  public void discardFrom(int number) {
+    discard(number, Integer.MAX_VALUE);
+  }
+
+  /** Like {@link #discardFrom}, for a caller that has used no slot from {@code end} on. */
+  public synchronized void discard(int from, int end) {
+    long offset = Math.ceilDiv((long) from * slotBytes, RELEASE_BYTES) * RELEASE_BYTES;
+    long limit = Math.min((long) end * slotBytes, (long) extents.length * EXTENT_BYTES);
+    while (offset < limit) {
+      MemorySegment rest = extents[(int) (offset / EXTENT_BYTES)].asSlice(offset % EXTENT_BYTES);
+      LazyMemory.discard(rest);
+      offset += rest.byteSize();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.polarj.server.cluster;
 import static io.polarj.server.config.HostMemory.POOL_BYTES_PER_HEAP_BYTE;
 import static io.polarj.server.config.HostMemory.heapForPools;
 
+import io.polarj.engine.buffer.InheritedPages;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.server.config.DatabaseKeys;
 import io.polarj.server.config.ProcessKeys;
@@ -28,9 +29,12 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
     int nodes = plan.nodes().size();
     int replicas = plan.replicaPools();
     int heaps = processes ? 1 + nodes + plan.cluster().localChunkServers().size() : 1;
+    long primaryPool = settings.get(DatabaseKeys.BUFFER_POOL_SIZE);
+    long replicaPool = settings.get(DatabaseKeys.REPLICA_BUFFER_POOL_SIZE);
     return new MemoryPlan(
-        Math.min(nodes, 1) * settings.get(DatabaseKeys.BUFFER_POOL_SIZE)
-            + replicas * settings.get(DatabaseKeys.REPLICA_BUFFER_POOL_SIZE),
+        replicas < nodes
+            ? primaryPool + replicas * replicaPool
+            : (long) (nodes * InheritedPages.peakBytes(primaryPool, replicaPool)),
         replicas * settings.get(DatabaseKeys.REDO_PENDING_MEMORY),
         heaps * settings.processHeap());
   }

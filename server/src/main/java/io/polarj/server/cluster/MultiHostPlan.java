@@ -36,7 +36,7 @@ record MultiHostPlan(Path data, ClusterIdentity cluster, Settings settings, Port
         : List.of();
   }
 
-  /** The node is a replica that keeps its pool when it is promoted. */
+  /** The node may be a replica. */
   @Override
   public int replicaPools() {
     return nodes().size();

@@ -1,5 +1,6 @@
 package io.polarj.server.node;
 
+import io.polarj.engine.buffer.InheritedPages;
 import io.polarj.platform.disk.ByteSize;
 import io.polarj.polarctrl.topology.Member;
 import io.polarj.server.config.DatabaseKeys;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Limits the growth of a node's caches. It assumes the same sizes for all nodes of the host, as
- * after SET PERSIST, and both pools for a single node, as after a promotion.
+ * after SET PERSIST, and that a single node may be promoted.
  *
  * @param hostNodes the nodes that share {@code hostBytes}
  * @param processNodes the nodes that share {@code heapBytes}
@@ -74,6 +75,8 @@ record CacheBudget(
 
   /** A double, because the sum can exceed a long. */
   private static double pools(Sizes sizes, int nodes) {
-    return sizes.primaryPool() + (double) sizes.replicaPool() * Math.max(1, nodes - 1);
+    return nodes > 1
+        ? sizes.primaryPool() + (double) sizes.replicaPool() * (nodes - 1)
+        : InheritedPages.peakBytes(sizes.primaryPool(), sizes.replicaPool());
   }
 }

@@ -38,7 +38,7 @@ public final class LocalReplica {
   private volatile Member primary;
   private volatile Running running;
   private volatile boolean hasServed;
-  private InheritedPages lent;
+  private volatile InheritedPages lent;
   private boolean pinned;
 
   LocalReplica(NodeEnvironment node, SqlFront front) {
@@ -135,10 +135,10 @@ public final class LocalReplica {
     return now != null && hasServed ? now.server() : null;
   }
 
-  /** Present under the same condition as {@link #server}. */
+  /** Present under the same condition as {@link #server}, unless the writer controls its pool. */
   Optional<NodeCaches.Serving> serving() {
     return Optional.ofNullable(running)
-        .filter(_ -> hasServed)
+        .filter(_ -> hasServed && !lends())
         .map(now -> new NodeCaches.Serving(now.replica().engine(), now.access().fileSystem()));
   }
 
@@ -180,6 +180,11 @@ public final class LocalReplica {
     return warm;
   }
 
+  private boolean lends() {
+    InheritedPages pages = lent;
+    return pages != null && !pages.closed();
+  }
+
   /** Takes back what the writer had borrowed. */
   void termEnded() {
     pinned = false;
@@ -191,7 +196,7 @@ public final class LocalReplica {
 
   /** Stops the replica of a primary once neither a client nor the writer needs it. */
   void stopIfUnused() {
-    if (running != null && !pinned && (lent == null || lent.closed()) && running.server().idle()) {
+    if (running != null && !pinned && !lends() && running.server().idle()) {
       stop();
     }
   }

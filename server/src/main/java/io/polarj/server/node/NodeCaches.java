@@ -1,6 +1,7 @@
 package io.polarj.server.node;
 
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.buffer.InheritedPages;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.SharedHotPages;
 import io.polarj.engine.kernel.WarmStart;
@@ -96,11 +97,15 @@ final class NodeCaches implements AutoCloseable {
     current().ifPresent(serving -> globals.follow(serving.engine().catalog()));
     VariableValues values = globals.values();
     boolean complete = true;
+    boolean promoted = false;
     for (Serving serving : engines.get()) {
       Engine engine = serving.engine();
+      long poolBytes = values.get(CacheVariables.poolOf(engine));
       complete &=
           engine.resizeCaches(
-              values.get(CacheVariables.poolOf(engine)), values.get(CacheVariables.COLUMN_CACHE));
+              promoted ? InheritedPages.keptBytes(poolBytes) : poolBytes,
+              values.get(CacheVariables.COLUMN_CACHE));
+      promoted |= !engine.readOnly();
     }
     return complete;
   }

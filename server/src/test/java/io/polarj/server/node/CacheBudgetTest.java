@@ -34,4 +34,11 @@ final class CacheBudgetTest {
     assertThat(refusal(1, 1, new Sizes(1 << 20, 1 << 20, 0), CONFIGURED)).isEmpty();
     assertThat(refusal(1, 1, CONFIGURED, new Sizes(GIB, GIB, 0))).isNotEmpty();
   }
+
+  @Test
+  void aSingleNodeNeedsMemoryForOnePool() {
+    Sizes sizes = new Sizes(6 * GIB, 6 * GIB, 0);
+    assertThat(refusal(8, 1, CONFIGURED, sizes)).isEmpty();
+    assertThat(refusal(6, 1, CONFIGURED, sizes)).contains("cgroup has 6144 MiB");
+  }
 }
