@@ -269,6 +269,13 @@ final class LocalLink implements SessionIo.Link {
     }
 
     @Override
+    public boolean abandoned() {
+      synchronized (LocalLink.this) {
+        return closed && toNode.isEmpty();
+      }
+    }
+
+    @Override
     public void pause(long nanos) throws Closed {
       await(nanos);
       synchronized (LocalLink.this) {

@@ -9,7 +9,7 @@ const PARTS = [
   ['commitNanos', 'commit', 'commit'],
   ['queueNanos', 'queue', 'rule queue'],
 ];
-const MATCHABLE = /^(\(|(SELECT|WITH|TABLE|VALUES|INSERT|REPLACE|UPDATE|DELETE|CALL)\b)/;
+const MATCHABLE = /^(\(|(SELECT|WITH|TABLE|VALUES|INSERT|REPLACE|UPDATE|DELETE|CALL(?! dbms_rule\b))\b)/;
 const MIN_NAMED_SHARE = 0.05;
 
 let request;

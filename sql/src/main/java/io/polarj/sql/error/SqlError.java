@@ -299,6 +299,10 @@ public enum SqlError implements ErrorCode {
       "42000",
       "Statement rule %s kept this statement waiting for innodb_lock_wait_timeout; retry later"),
   RULE_INVALID(1210, "HY000", "Cannot change the statement rule: %s"),
+  RULE_SHADOWS(
+      1105,
+      "HY000",
+      "Only one rule applies to a statement, so rule %s overrides rule %s, which %s"),
   RULE_APPLIES(1003, "HY000", "Statement rule %s %s"),
   RULE_HINTS_IGNORED(
       3128,

@@ -152,10 +152,18 @@ final class PlanProvider {
       return plan;
     }
     // Planning has locked the tables, so their indexes can no longer change.
-    return HintEffects.missingIndex(ruled, catalogTables, session)
+    return missingIndex(session, ruled)
         .map(
             index -> create(session, RuleHints.addWithoutPlan(statement, hints, index), parameters))
         .orElse(plan);
+  }
+
+  Optional<String> missingIndex(Session session, Statement statement) {
+    return HintEffects.missingIndex(statement, catalogTables, session);
+  }
+
+  HintEffects hintEffects(Session session, Statement statement) {
+    return HintEffects.of(statement, catalogTables, session);
   }
 
   /** Plans a statement without using the cache. */
@@ -183,7 +191,7 @@ final class PlanProvider {
       session.audit().uses(footprint);
       try {
         if (StatementTables.lock(session, bound)) {
-          HintEffects hints = HintEffects.of(statement, catalogTables, session);
+          HintEffects hints = hintEffects(session, statement);
           return planner.plan(
               bound, session, parameters, new StatementPlanner.Origin(version, hints, footprint));
         }

@@ -71,6 +71,19 @@ public record RuleTarget(
     }
   }
 
+  /** Other errors than those of syntax may not occur within a stored program. */
+  public void requireSyntax(ParserOptions options) {
+    try {
+      if (sample != null) {
+        var _ = MySqlParser.parse(sample.replace("(...)", "(?)"), options);
+      }
+    } catch (SqlException e) {
+      if (e.code() == SqlError.PARSE.code()) {
+        throw SqlError.RULE_INVALID.with("no statement could match it: " + e.getMessage());
+      }
+    }
+  }
+
   /** See {@link RuleHints#checked}. */
   public String checkedHints(String hints) {
     if (!hints.isBlank() && text != null && text.startsWith("CALL ")) {
@@ -80,7 +93,7 @@ public record RuleTarget(
   }
 
   /** Empty for a text that is unknown or cut, or that parses only within its stored program. */
-  private Optional<MySqlParser.Parsed> parsed() {
+  public Optional<MySqlParser.Parsed> parsed() {
     if (text == null || (sample == null && text.endsWith(" ..."))) {
       return Optional.empty();
     }

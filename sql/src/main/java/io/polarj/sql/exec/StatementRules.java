@@ -3,12 +3,15 @@ package io.polarj.sql.exec;
 import io.polarj.engine.api.Engine;
 import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.exec.statement.HintEffects;
 import io.polarj.sql.exec.statement.PlanHints;
+import io.polarj.sql.exec.statement.StatementPlan;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.lex.StatementKind;
 import io.polarj.sql.metadata.rule.StatementRule;
 import io.polarj.sql.parse.ast.Outline;
 import io.polarj.sql.parse.ast.Statement;
+import io.polarj.sql.parse.ast.StatementHints;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.monitor.DigestTable;
 import io.polarj.sql.session.monitor.StatementDigest;
@@ -88,9 +91,23 @@ public final class StatementRules {
         .map(cached -> PlanHints.of(cached.plan(), cached.subject().statement()));
   }
 
-  /** Plans a statement in the session, without its rule, and returns the hints of that plan. */
+  /**
+   * Plans a statement in the session, without its rule, and returns the hints of that plan. Throws
+   * if one of the statement's own hints has no effect, because the plan is then not the intended
+   * one.
+   */
   public PlanHints.Result hintsOfNewPlan(Session session, Statement statement) {
-    return PlanHints.of(plans.create(session, statement, Parameters.NONE), statement);
+    StatementPlan plan = plans.create(session, statement, Parameters.NONE);
+    List<StatementHints.Warning> ignored = plans.hintEffects(session, statement).warnings();
+    if (!ignored.isEmpty()) {
+      throw SqlError.RULE_INVALID.with(ignored.getFirst().message());
+    }
+    return PlanHints.of(plan, statement);
+  }
+
+  /** See {@link HintEffects#missingIndex}. */
+  public Optional<String> missingIndex(Session session, Statement statement) {
+    return plans.missingIndex(session, statement);
   }
 
   /**

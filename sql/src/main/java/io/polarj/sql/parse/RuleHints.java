@@ -94,8 +94,7 @@ public final class RuleHints {
           warning.error() == SqlError.HINT_UNRESOLVED_NAME
               || warning.error() == SqlError.HINT_UNKNOWN_BLOCK;
       if (sample != null || !ofName) {
-        throw SqlError.RULE_INVALID.with(
-            warning.error().with(warning.arguments().toArray()).getMessage());
+        throw SqlError.RULE_INVALID.with(warning.message());
       }
     }
     return hints;

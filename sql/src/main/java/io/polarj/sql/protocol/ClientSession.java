@@ -167,6 +167,7 @@ public final class ClientSession {
     packets.applySessionLimits(
         Math.toIntExact(session.variable(Variables.MAX_ALLOWED_PACKET)),
         () -> session.variable(Variables.NET_WRITE_TIMEOUT));
+    session.statement().watchClient(packets::abandoned);
     commands = new CommandPhase(packets, server, this, handshake, capabilities);
   }
 

@@ -152,6 +152,11 @@ final class DirectPackets implements PacketChannel {
   }
 
   @Override
+  public boolean abandoned() {
+    return io.abandoned();
+  }
+
+  @Override
   public void pause(long nanos) throws Closed {
     flush();
     io.awaitWritable(writeTimeoutSeconds);

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +42,7 @@ public final class CurrentStatement {
   private volatile long sinceMillis;
   private volatile boolean statementKilled;
   private volatile boolean connectionKilled;
+  private BooleanSupplier clientGone = () -> false;
   private boolean released;
   private Instant time = Instant.EPOCH;
   private boolean timeIsSet;
@@ -117,6 +119,15 @@ public final class CurrentStatement {
   /** Restarts the idle time of the process list, for a command that may run no statement. */
   public void commandReceived() {
     sinceMillis = clock.wallMillis();
+  }
+
+  public void watchClient(BooleanSupplier gone) {
+    clientGone = gone;
+  }
+
+  /** Whether nobody waits for the reply any more. Costs a system call. */
+  public boolean abandoned() {
+    return clientGone.getAsBoolean();
   }
 
   /** Between statements, shows one that a replica runs for this session. Null ends that. */

@@ -107,6 +107,21 @@ final class ConcurrencyLimitTest {
   }
 
   @Test
+  void statementOfAClientThatHasGoneLeavesTheQueue() throws Exception {
+    Future<Integer> running = occupy();
+    SqlClient leaving = client();
+    String id = leaving.row("SELECT CONNECTION_ID()");
+    leaving.disconnectAfter(200);
+    assertThat(leaving.error(LOCKING.formatted(2))).isNotZero();
+    root.await(
+        "SELECT COUNT(*) n FROM information_schema.PROCESSLIST WHERE ID = %s HAVING n = 0"
+            .formatted(id));
+    awaitRule(1, 0);
+    blocker.run("COMMIT");
+    assertThat(running.get()).isZero();
+  }
+
+  @Test
   void statementThatQueuesBehindItsOwnWaiterIsAdmitted() throws Exception {
     Future<Integer> running = occupy();
     assertThat(blocker.error(LOCKING.formatted(2))).isZero();

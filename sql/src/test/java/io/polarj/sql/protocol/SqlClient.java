@@ -19,6 +19,11 @@ public final class SqlClient implements AutoCloseable {
         DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/test?user=" + user);
   }
 
+  /** The driver closes the connection if a reply takes longer. */
+  public void disconnectAfter(int millis) throws SQLException {
+    connection.setNetworkTimeout(Runnable::run, millis);
+  }
+
   public void run(String... statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (String sql : statements) {

@@ -208,6 +208,11 @@ final class StatementRulesTest {
             call("limit_concurrency", QUERY, 1.5),
             call("pin_plan", "SELECT 1"),
             call("pin_plan", "SELECT b FROM t WHERE a = ?"),
+            call("pin_plan", QUERY.replace("SELECT", "SELECT /*+ INDEX(t by_b) */")),
+            call("pin_plan", QUERY.replace("SELECT", "SELECT /*+ INDEX(z by_a) */")),
+            call("pin_plan", QUERY.replace("SELECT", "SELECT /*+ INDEX(t by_a */")),
+            call("refuse", QUERY + " ORDR BY 1"),
+            call("refuse", "SELECT 1; SELECT 2"),
             call("refuse", "abc123"),
             call("refuse", "DROP TABLE t"),
             call("refuse", "SELECT @@version"),
@@ -220,6 +225,25 @@ final class StatementRulesTest {
     assertThat(root.error("CALL dbms_rule.refuse('typo', 'SELECT 1')")).isEqualTo(1049);
     assertThat(root.error("SELECT STATEMENT_DIGEST('SELEC')")).isEqualTo(3676);
     assertThat(root.rows("SELECT *" + RULES)).isEmpty();
+  }
+
+  @Test
+  void ruleThatMayNotDoWhatItSeemsToGetsAWarning() throws SQLException {
+    root.run(call("set_hints", QUERY, "INDEX(t by_b)"));
+    assertThat(root.row("SHOW WARNINGS")).contains("3128", "`by_b`");
+    root.run("CALL dbms_rule.refuse(NULL, '" + QUERY + "')");
+    assertThat(root.row("SHOW WARNINGS")).contains("of test overrides", "which refuses");
+    root.run(call("pin_plan", QUERY));
+    assertThat(root.row("SHOW WARNINGS")).contains("of test overrides", "which refuses");
+  }
+
+  @Test
+  void ruleIsFoundByItsNameInAnErrorMessage() throws SQLException {
+    root.run("CALL dbms_rule.refuse(NULL, '" + QUERY + "')");
+    String name = root.row("SELECT LEFT(DIGEST, 12)" + RULES);
+    assertThatThrownBy(() -> root.run(QUERY)).hasMessageContaining(name + " of all databases");
+    assertThatThrownBy(() -> root.run(call("allow", name))).hasMessageContaining("NULL for all");
+    root.run("CALL dbms_rule.allow(NULL, '" + name + "')", QUERY);
   }
 
   @Test

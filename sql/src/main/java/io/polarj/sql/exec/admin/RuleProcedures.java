@@ -2,9 +2,11 @@ package io.polarj.sql.exec.admin;
 
 import io.polarj.sql.error.EngineErrors;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.SqlException;
 import io.polarj.sql.exec.RuleTarget;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.exec.statement.PlanHints;
+import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.rule.StatementRule;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.MySqlParser;
@@ -12,11 +14,13 @@ import io.polarj.sql.parse.RuleHints;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.TableName;
 import io.polarj.sql.session.Session;
+import io.polarj.sql.session.rule.RuleStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -74,6 +78,7 @@ public record RuleProcedures(SqlEngine engine, Session session) {
     boolean byOperator = !session.security().isConfined();
     if (procedure != Procedure.ALLOW && procedure != Procedure.DROP_RULE) {
       target.requireMatchable(session.services());
+      target.requireSyntax(session.interruptibleParsing());
       if (!byOperator) {
         CatalogLimit.requireRoom(session);
       }
@@ -87,18 +92,55 @@ public record RuleProcedures(SqlEngine engine, Session session) {
             true,
             () -> {
               if (!engine.rules().change(target, edit, byOperator, waitSeconds)) {
-                throw SqlError.RULE_INVALID.with(
-                    "it does not exist; see information_schema.POLARJ_STATEMENT_RULES");
+                throw missing(target);
               }
               return 0;
             });
+    warnIfShadowed(target);
+  }
+
+  private Stream<StatementRule> rules() {
+    return engine.rules().list().stream().map(RuleStatus::rule);
+  }
+
+  private List<StatementRule> rulesWithDigestOf(RuleTarget target) {
+    return rules().filter(rule -> rule.digest().equals(target.digest())).toList();
+  }
+
+  private SqlException missing(RuleTarget target) {
+    return SqlError.RULE_INVALID.with(
+        rulesWithDigestOf(target).stream()
+            .findFirst()
+            .map(other ->
+                "only rule %s exists; give its database, or NULL for all".formatted(other.title()))
+            .orElse("it does not exist; see information_schema.POLARJ_STATEMENT_RULES"));
+  }
+
+  private void warnIfShadowed(RuleTarget target) {
+    List<StatementRule> rules = rulesWithDigestOf(target);
+    for (StatementRule general : rules) {
+      for (StatementRule own : rules) {
+        if (general.schema() == null
+            && own.schema() != null
+            && (target.schema() == null || target.schema().equals(own.schema()))
+            && (own.byOperator() || !general.byOperator())) {
+          session
+              .warnings()
+              .warn(SqlError.RULE_SHADOWS, own.title(), general.title(), general.effects());
+        }
+      }
+    }
   }
 
   private RuleTarget target(@Nullable String schema, String statement) {
     SqlEngine.countPlanning(session, statement);
     return RuleTarget.of(
         schema,
-        statement,
+        rules()
+            .filter(rule -> rule.shortDigest().equalsIgnoreCase(statement))
+            .map(StatementRule::digest)
+            .findAny()
+            .orElse(statement),
         session.variables().parserOptions().lexer(),
         session.services().sessions().statistics().digests());
   }
@@ -107,7 +149,7 @@ public record RuleProcedures(SqlEngine engine, Session session) {
       Procedure procedure, RuleTarget target, List<@Nullable String> arguments) {
     return switch (procedure) {
       case PIN_PLAN -> hints(RuleHints.checked(pinnedHints(target), null));
-      case SET_HINTS -> hints(target.checkedHints(Objects.toString(arguments.get(2), "")));
+      case SET_HINTS -> hints(givenHints(target, Objects.toString(arguments.get(2), "")));
       case LIMIT_CONCURRENCY -> rule -> rule.withLimit(number(arguments, 2), number(arguments, 3));
       case REFUSE -> rule -> rule.withRefusal(true);
       case ALLOW -> rule -> rule.withRefusal(false);
@@ -117,6 +159,20 @@ public record RuleProcedures(SqlEngine engine, Session session) {
 
   private static UnaryOperator<StatementRule> hints(String hints) {
     return rule -> rule.withHints(hints);
+  }
+
+  /** An index may be missing only for now, so that is a warning, if the account sees all tables. */
+  private String givenHints(RuleTarget target, String given) {
+    String hints = target.checkedHints(given);
+    if (!hints.isEmpty() && session.security().privileges().allowsGlobal(Privilege.SELECT)) {
+      target
+          .parsed()
+          .map(parsed -> RuleHints.add(parsed.statement(), hints))
+          .flatMap(hinted ->
+              inDatabase(target.schema(), () -> engine.rules().missingIndex(session, hinted)))
+          .ifPresent(index -> session.warnings().warn(SqlError.RULE_HINTS_IGNORED, index));
+    }
+    return hints;
   }
 
   private static @Nullable Long number(List<@Nullable String> arguments, int position) {
@@ -166,12 +222,14 @@ public record RuleProcedures(SqlEngine engine, Session session) {
       throw SqlError.RULE_INVALID.with(
           "a plan needs a query or DML statement with typical values in place of ?");
     }
-    List<PlanHints.Result> result = new ArrayList<>();
+    return inDatabase(schema, () -> engine.rules().hintsOfNewPlan(session, parsed.statement()));
+  }
+
+  private <T> T inDatabase(@Nullable String schema, Supplier<T> step) {
+    List<T> result = new ArrayList<>();
     session
         .database()
-        .runIn(
-            schema == null ? session.currentSchema() : schema,
-            () -> result.add(engine.rules().hintsOfNewPlan(session, parsed.statement())));
+        .runIn(schema == null ? session.currentSchema() : schema, () -> result.add(step.get()));
     return result.getFirst();
   }
 }

@@ -77,7 +77,11 @@ public record StatementRule(
 
   /** Names the rule in messages. */
   public String title() {
-    return digest.substring(0, SHORT_DIGEST_LENGTH) + (schema == null ? "" : " of " + schema);
+    return shortDigest() + (schema == null ? " of all databases" : " of " + schema);
+  }
+
+  public String shortDigest() {
+    return digest.substring(0, SHORT_DIGEST_LENGTH);
   }
 
   /** Continues a sentence about the rule. */

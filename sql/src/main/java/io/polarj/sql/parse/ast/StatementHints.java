@@ -39,7 +39,11 @@ public record StatementHints(
   /** A setting that is {@code onlyForPlanning} costs an execution nothing. */
   public record Setting(SystemVariable<?> variable, Object value, boolean onlyForPlanning) {}
 
-  public record Warning(ErrorCode error, List<String> arguments) {}
+  public record Warning(ErrorCode error, List<String> arguments) {
+    public String message() {
+      return error.with(arguments.toArray()).getMessage();
+    }
+  }
 
   /** {@code tableText} is the table's name as a warning shows it. */
   public record IndexNames(TableReference table, String tableText, AccessHint hint) {}

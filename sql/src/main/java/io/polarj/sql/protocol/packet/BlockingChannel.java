@@ -152,6 +152,12 @@ public final class BlockingChannel<M> {
     }
   }
 
+  /** Whether the peer has disconnected and left nothing to read. Does not block. */
+  public boolean abandoned() {
+    loop.runNow();
+    return ended && inbox.isEmpty();
+  }
+
   /** Makes {@link #read} evaluate its stop condition. */
   public void wakeUp() {
     loop.wakeUp();

@@ -70,6 +70,9 @@ public interface PacketChannel {
    */
   void pause(long nanos) throws Closed;
 
+  /** Whether the client has disconnected and left nothing to read. Does not block. */
+  boolean abandoned();
+
   /** Ends the client's connection. Thread-safe; the owner notices at its next read. */
   void close();
 

@@ -30,6 +30,9 @@ public interface LinkEnd {
   /** Waits for at most that long. Throws if the proxy has closed the link or sent a frame. */
   void pause(long nanos) throws Closed;
 
+  /** Whether the proxy has disconnected and left nothing to read. Does not block. */
+  boolean abandoned();
+
   /** Makes {@link #read} evaluate its stop condition. Thread-safe. */
   void wakeUp();
 

@@ -186,6 +186,11 @@ final class LinkPackets implements PacketChannel {
   }
 
   @Override
+  public boolean abandoned() {
+    return io.abandoned();
+  }
+
+  @Override
   public void pause(long nanos) throws Closed {
     writer.handOver();
     io.flush();

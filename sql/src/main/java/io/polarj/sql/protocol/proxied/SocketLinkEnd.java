@@ -42,6 +42,11 @@ record SocketLinkEnd(BlockingChannel<LinkFrame> io) implements LinkEnd {
   }
 
   @Override
+  public boolean abandoned() {
+    return io.abandoned();
+  }
+
+  @Override
   public void pause(long nanos) throws Closed {
     io.pause(nanos);
   }

@@ -176,7 +176,9 @@ final class ActiveRule {
     @Override
     public boolean poll() {
       followCatalog.run();
-      return session.statement().killed() || session.placement().move().endsQueueing();
+      return session.statement().killed()
+          || session.statement().abandoned()
+          || session.placement().move().endsQueueing();
     }
 
     @Override

@@ -87,6 +87,11 @@ final class NodeLinkEnd implements LinkEnd {
   }
 
   @Override
+  public boolean abandoned() {
+    return inbox.isClosed();
+  }
+
+  @Override
   public void pause(long nanos) throws Closed {
     if (inbox.take(nanos, () -> false) != null || inbox.isClosed()) {
       throw new Closed("closed", null);
