@@ -126,6 +126,14 @@ final class RuleClusterTest {
       second.run("SET innodb_lock_wait_timeout = 600");
       CompletableFuture<String> running = first.start(write.formatted(600));
       await().until(() -> watcher.run(state).equals("10"));
+      try (SqlSession impatient = cluster.open("mariadb", "")) {
+        String sessions =
+            "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE ID = "
+                + impatient.run("SET innodb_lock_wait_timeout = 600", "SELECT CONNECTION_ID()");
+        impatient.connection().setNetworkTimeout(Runnable::run, 200);
+        assertThatThrownBy(() -> impatient.run(write.formatted(0))).hasMessageContaining("INSERT");
+        await().until(() -> watcher.run(sessions).equals("0"));
+      }
       CompletableFuture<String> queued = second.start(write.formatted(0));
       await().until(() -> watcher.run(state).equals("11"));
 
