@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** One round each of kill, freeze and switchover on real processes; 100 rounds in a campaign. */
 @Tag("exclusive")
 @ExtendWith(JvmCaches.class)
-@Tag("nightly")
 final class FailoverHistoryTest {
   /** Full disks need root. The commit limit is wide, because a test must not depend on timing. */
   @Test
   @Tag("system")
+  @Tag("nightly")
   @Timeout(value = 90, unit = TimeUnit.MINUTES)
   void theClusterRecoversFromCombinedFaultsAndItsBackupRestores(@TempDir Path directory)
       throws IOException {
@@ -41,6 +41,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
+  @Tag("nightly")
   @Timeout(value = 60, unit = TimeUnit.MINUTES)
   void historyHasNoAnomalies(@TempDir Path directory) throws IOException {
     String rounds = Boolean.getBoolean("polarj.campaign") ? "100" : "3";

@@ -116,14 +116,13 @@ public final class OneHost implements Testbed, AutoCloseable {
   }
 
   private void awaitNodes() {
-    topology()
-        .await(
-            view ->
-                view.servingPrimary().isPresent()
-                    && Collections.frequency(view.states().values(), MemberState.REPLICA)
-                        == view.topology().members().size() - 1,
-            Waits.LIMIT,
-            "not all nodes rejoined");
+    Waits.forView(
+        topology(),
+        view ->
+            view.servingPrimary().isPresent()
+                && Collections.frequency(view.states().values(), MemberState.REPLICA)
+                    == view.topology().members().size() - 1,
+        "not all nodes rejoined");
   }
 
   /** Stops the cluster cleanly, and checks its stored data. */

@@ -164,11 +164,11 @@ final class SiteFaults implements Testbed.Injector, HostControl<SiteHost> {
                 .filter(_ -> !serving || view.servingPrimary().isPresent())
                 .findAny();
     try (TopologyConnection topology = RemoteCtrl.topology(bystanders().getFirst().data())) {
-      topology.await(_ -> true, Waits.LIMIT, "PolarCtrl did not answer");
+      Waits.forView(topology, _ -> true, "PolarCtrl did not answer");
       action.run();
       return successor.apply(
-          topology.await(
-              view -> successor.apply(view).isPresent(), Waits.LIMIT, "no successor was elected"));
+          Waits.forView(
+              topology, view -> successor.apply(view).isPresent(), "no successor was elected"));
     }
   }
 

@@ -163,8 +163,7 @@ public class Site {
   }
 
   private static Member awaitPrimary(TopologyConnection topology) {
-    return topology
-        .await(view -> view.servingPrimary().isPresent(), Waits.LIMIT, "no primary served")
+    return Waits.forView(topology, view -> view.servingPrimary().isPresent(), "no primary served")
         .servingPrimary()
         .orElseThrow();
   }

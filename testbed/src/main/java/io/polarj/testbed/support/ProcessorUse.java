@@ -13,10 +13,12 @@ import org.jspecify.annotations.NullMarked;
  * The machine's processor time so far, in clock ticks. It shows whether a pause was spent waiting
  * for other programs, or with processors to spare.
  *
- * @param own the time of the processes in this PID namespace, and of their ended children
+ * @param own the time of this program's processes, and of their ended children
  */
 @NullMarked
 public record ProcessorUse(long total, long idle, long own) {
+  private static final long SANDBOX_PID = 2;
+
   /** Percentages of all processors. */
   public record Shares(long own, long other, long idle) {
     @Override
@@ -31,7 +33,18 @@ public record ProcessorUse(long total, long idle, long own) {
     return new ProcessorUse(
         Arrays.stream(machine).sum(),
         machine[3] + machine[4],
-        ProcessHandle.allProcesses().mapToLong(ProcessorUse::ticks).sum());
+        ownProcesses().mapToLong(ProcessorUse::ticks).sum());
+  }
+
+  /**
+   * A sandbox is a PID namespace whose first process starts only this one. That process also adopts
+   * the roles of a killed supervisor.
+   */
+  private static Stream<ProcessHandle> ownProcesses() {
+    ProcessHandle self = ProcessHandle.current();
+    return self.pid() == SANDBOX_PID
+        ? ProcessHandle.allProcesses()
+        : Stream.concat(Stream.of(self), self.descendants());
   }
 
   /** The one-minute load average, which is needed to interpret a result. */

@@ -1,9 +1,13 @@
 package io.polarj.testbed.support;
 
+import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
+import io.polarj.server.cluster.TopologyConnection;
 import io.polarj.server.config.StartException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +37,21 @@ public final class Waits {
         throw new StartException(failure.get());
       }
       LockSupport.parkNanos(poll.toNanos());
+    }
+  }
+
+  /** The first view of the topology that meets the condition. */
+  public static TopologyView forView(
+      TopologyConnection topology, Predicate<TopologyView> condition, String failure) {
+    Deadline deadline = new Deadline(LIMIT);
+    while (true) {
+      Optional<TopologyView> view = topology.within(condition, RETRY);
+      if (view.isPresent()) {
+        return view.get();
+      }
+      if (deadline.hasPassed()) {
+        throw new StartException(failure + "; see the cluster's log");
+      }
     }
   }
 

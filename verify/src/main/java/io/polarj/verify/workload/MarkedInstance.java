@@ -99,14 +99,13 @@ record MarkedInstance(
 
   private Member awaitHealthy(Predicate<Member> acceptable) {
     try (TopologyConnection topology = RemoteCtrl.topology(data())) {
-      return topology
-          .await(
+      return Waits.forView(
+              topology,
               view ->
                   view.servingPrimary().isPresent()
                       && view.topology().members().stream().allMatch(acceptable)
                       && Collections.frequency(view.states().values(), MemberState.REPLICA)
                           == hosts.size() - 1,
-              Waits.LIMIT,
               "not all nodes of " + name + " served")
           .servingPrimary()
           .orElseThrow();
