@@ -223,7 +223,12 @@ final class InstanceClusterTest {
             "the failover", () -> primaryOfShop().path("name").asText().equals("replica-1"));
         assertEveryPortLeadsTo("shop");
         run("instance set shop --replicas 0");
-        assertEveryPortLeadsTo("shop");
+        // The killed node may still be starting, and a port holds a client for only 15 s.
+        ProxiedCluster.await()
+            .atMost(LongWait.LIMIT)
+            .ignoreExceptionsMatching(
+                e -> e instanceof SQLException sql && sql.getErrorCode() == 1053)
+            .untilAsserted(() -> assertEveryPortLeadsTo("shop"));
         assertThat(neighbour.run(MARKER)).isEqualTo("other");
       }
     }

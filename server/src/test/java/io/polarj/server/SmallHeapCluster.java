@@ -54,7 +54,7 @@ final class SmallHeapCluster implements AutoCloseable {
 
   /** Waits for the start, and creates the database "test". */
   RawClient connectRoot() throws IOException {
-    ProxiedCluster.await().until(() -> !process.isAlive() || output().contains("\nready;"));
+    LongWait.until("the start", () -> !process.isAlive() || output().contains("\nready;"));
     RawClient root = RawClient.connect(port, "root", "");
     root.run("CREATE DATABASE test");
     root.run("USE test");
