@@ -55,35 +55,35 @@ record RuleRoutes(WatchedInstance instance) {
         first.queued() + second.queued());
   }
 
-  /** The hints of a cached plan. The proxy sends reads to replicas, so each node is asked. */
+  /**
+   * The hints of a cached plan. The proxy sends reads to replicas, so each node is asked, and any
+   * of them may know that the plan is not safe to pin.
+   */
   Answer plan(JsonNode query) throws IOException {
     String schema = text(query, "schema", MAX_SCHEMA_CHARS);
     String digest = digest(query);
     DatabaseProbe probe = instance.requireAwake();
+    Map<String, PlanHints.Result> plans = new LinkedHashMap<>();
     for (DatabaseProbe.Node node : instance.nodes()) {
-      Optional<PlanHints.Result> hints =
-          probe
-              .askAboutRules(
-                  node,
-                  id -> new MonitorCodec.ReadPlan(id, schema, digest),
-                  RuleRequests.Plan.class)
-              .map(RuleRequests.Plan::hints);
-      if (hints.isPresent()) {
-        String refusal = hints.get().refusal();
-        if (refusal != null) {
-          throw new RefusedException(CtrlStatus.INVALID, refusal);
-        }
-        return Answer.json(
-            200,
-            Map.of(
-                "node", node.row().name(),
-                "hints", hints.get().hints(),
-                "unpinned", hints.get().unpinned()));
-      }
+      probe
+          .askAboutRules(
+              node, id -> new MonitorCodec.ReadPlan(id, schema, digest), RuleRequests.Plan.class)
+          .map(RuleRequests.Plan::hints)
+          .ifPresent(plan -> plans.put(node.row().name(), plan));
     }
-    throw new RefusedException(
-        CtrlStatus.NOT_FOUND,
-        "no node has cached a plan that reads a table for this digest; run the statement first");
+    if (plans.isEmpty()) {
+      throw new RefusedException(
+          CtrlStatus.NOT_FOUND,
+          "no node has cached a plan that reads a table for this digest; run the statement first");
+    }
+    Map.Entry<String, PlanHints.Result> first = plans.entrySet().iterator().next();
+    PlanHints.Result plan = first.getValue();
+    String refusal = plan.refusalAfter(plans.values());
+    if (refusal != null) {
+      throw new RefusedException(CtrlStatus.INVALID, refusal);
+    }
+    return Answer.json(
+        200, Map.of("node", first.getKey(), "hints", plan.hints(), "unpinned", plan.unpinned()));
   }
 
   Answer set(JsonNode body) throws IOException {

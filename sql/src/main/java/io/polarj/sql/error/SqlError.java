@@ -309,6 +309,10 @@ public enum SqlError implements ErrorCode {
       "HY000",
       "The plan hints of a statement rule are ignored, because %s is missing; pin the plan again"),
   RULE_PINS_PART(1105, "HY000", "Hints cannot pin %s, so the planner still chooses there"),
+  RULE_PINS_UNTRIED_PLAN(
+      1105,
+      "HY000",
+      "The primary has not run this statement, and a pinned plan no longer adapts to wrong estimates; check it with EXPLAIN ANALYZE, or pin it in the console, which asks the replicas"),
   PARSE_IN_DIGEST_FUNCTION(3676, "HY000", "Could not parse argument to digest function: \"%s\"."),
   PROCACCESS_DENIED(1370, "42000", "%s command denied to user %s for routine '%s'"),
   REVOKE_GRANTS(

@@ -7,7 +7,10 @@ import io.polarj.sql.batch.BatchScan;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.exec.CorrectedPlans.Corrected;
+import io.polarj.sql.exec.statement.Explanation;
 import io.polarj.sql.exec.statement.StatementPlan;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.Operator;
 import io.polarj.sql.operator.PlanMonitor;
@@ -24,15 +27,16 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a query that has joins, locks nothing and has no effects, and starts it over with a better
- * plan if its estimates prove wrong. At a checkpoint, the planner gets the counts so far while the
- * old plan waits. The query starts over only if the client has no row yet, on the same snapshot,
- * and without the warnings of the abandoned run.
+ * Runs a statement that has joins and no expression with an effect, and starts it over with a
+ * better plan if its estimates prove wrong. At a checkpoint, the planner gets the counts so far
+ * while the old plan waits. The statement starts over only if it has written nothing and the client
+ * has no row yet. It keeps the snapshot and the locks of the abandoned run, but not its warnings.
  *
  * <p>The work doubles between checkpoints, and each plan runs for at least as long as all earlier
  * ones. A new plan must be expected to end before the old one would reach its next checkpoint. All
- * abandoned runs together thus cost a small multiple of the last one. Nothing is cached, because
- * the next execution has other values. Single-use.
+ * abandoned runs together thus cost a small multiple of the last one. The counts hold only for
+ * these values, so the last plan goes to {@link CorrectedPlans} and not to the plan cache.
+ * Single-use.
  */
 @NullMarked
 final class AdaptiveRun {
@@ -65,10 +69,16 @@ final class AdaptiveRun {
   private final Object[] parameters;
   private final PlanRunner.PlanSource source;
   private final ResultSink client;
+  private final CorrectedPlans correctedPlans;
   private long lostWork;
 
   AdaptiveRun(
-      Session session, Object[] parameters, PlanRunner.PlanSource source, ResultSink client) {
+      Session session,
+      Object[] parameters,
+      PlanRunner.PlanSource source,
+      ResultSink client,
+      CorrectedPlans correctedPlans) {
+    this.correctedPlans = correctedPlans;
     this.session = session;
     this.parameters = parameters;
     this.source = source;
@@ -80,11 +90,17 @@ final class AdaptiveRun {
     int count = warnings.count();
     int errors = warnings.errors();
     List<Warnings.Entry> entries = warnings.entries();
-    Attempt attempt = new Attempt(plan, execution, Corrections.NONE);
+    Attempt first = firstAttempt(plan, execution);
+    Attempt attempt = first;
     while (true) {
-      HeldResult result = new HeldResult(client, attempt.monitor::stop);
+      HeldResult result = new HeldResult(client, attempt.execution::stopMonitor);
       try {
         runner.run(attempt.plan, attempt.execution, result);
+        result.release();
+        if (attempt != first && plan.basis().cacheable() && attempt.expected.reusable()) {
+          correctedPlans.keep(
+              plan, parameters, new Corrected(attempt.plan, attempt.corrections, lostWork));
+        }
         return;
       } catch (Restart restart) {
         attempt = restart.next;
@@ -95,6 +111,17 @@ final class AdaptiveRun {
         throw e;
       }
     }
+  }
+
+  private Attempt firstAttempt(StatementPlan plan, Execution execution) {
+    Corrected earlier =
+        plan.expectation().abandoned().get() ? correctedPlans.take(plan, parameters) : null;
+    Execution other = earlier == null ? null : successor(plan, execution, earlier.plan());
+    if (earlier == null || other == null) {
+      return new Attempt(plan, execution, Corrections.NONE);
+    }
+    lostWork = earlier.lostWork();
+    return new Attempt(earlier.plan(), other, earlier.corrections());
   }
 
   /** One plan, and its execution. */
@@ -117,16 +144,17 @@ final class AdaptiveRun {
     }
 
     private void checkpoint(long work) {
-      boolean overrun = work >= dueWork && work > OVERRUN * expected.work();
+      boolean overrun = work >= dueWork && work > OVERRUN * expected.leastWork();
       if (work >= dueWork) {
         dueWork = 2 * work;
         monitor.nextCheckpoint(dueWork);
       }
-      double bargain = expected.work() / BARGAIN - (double) (work + expected.planningWork());
+      double bargain = expected.leastWork() / BARGAIN - (double) (work + expected.planningWork());
       if (!overrun && !(seeksBargain && bargain > 0 && expected.work() > 2 * FIRST_CHECKPOINT)) {
         return;
       }
-      Corrections counted = corrections.with(monitor.observations(), execution);
+      Corrections counted =
+          corrections.with(monitor.observations(), execution, overrun ? dueWork : 0);
       if (overrun && Math.max(counted.largestRise(), counted.largestFall()) >= OVERRUN) {
         restartIfCheaper(counted, work, (double) dueWork);
       } else if (!overrun && counted.largestFall() >= 2 * BARGAIN) {
@@ -140,21 +168,14 @@ final class AdaptiveRun {
       if (other == null
           || other.expectation() == null
           || other.expectation().work() > maxWork
-          || shape(other).equals(shape(plan))
-          || !plan.basis().catalog().current()) {
+          || shape(other).equals(shape(plan))) {
         return;
       }
-      int[] ordinals =
-          IntStream.range(0, other.basis().tables().size())
-              .map(ordinal -> ordinalHere(other, ordinal))
-              .toArray();
-      if (Arrays.stream(ordinals).allMatch(ordinal -> ordinal >= 0)) {
-        Execution next = execution.successor(parameters, ordinals);
-        if (other.basis().estimates().assumptionsHold(next)) {
-          lostWork += Math.max(1, work);
-          expected.abandoned().set(true);
-          throw new Restart(new Attempt(other, next, counted));
-        }
+      Execution next = successor(plan, execution, other);
+      if (next != null) {
+        lostWork += Math.max(1, work);
+        expected.abandoned().set(true);
+        throw new Restart(new Attempt(other, next, counted));
       }
     }
 
@@ -168,22 +189,38 @@ final class AdaptiveRun {
             .warnings()
             .silently(() -> session.statement().planWith(counted, () -> source.plan(true, "")));
       } catch (SqlException | EngineException.TableChanged e) {
-        monitor.stop();
+        execution.stopMonitor();
         return null;
       }
     }
+  }
 
-    /** The position in this plan of another plan's table, or -1. */
-    private int ordinalHere(StatementPlan other, int ordinal) {
-      int past = plan.basis().pastTimes().size();
-      TableDef wanted = other.basis().tables().get(ordinal);
-      List<TableDef> tables = plan.basis().tables();
-      return (ordinal < past ? IntStream.of(ordinal) : IntStream.range(past, tables.size()))
-          .filter(
-              i -> tables.get(i).id() == wanted.id() && tables.get(i).version() == wanted.version())
-          .findFirst()
-          .orElse(-1);
+  /** An execution of {@code other} on the tables that are open for {@code plan}, or null. */
+  private @Nullable Execution successor(
+      StatementPlan plan, Execution execution, StatementPlan other) {
+    int[] ordinals =
+        IntStream.range(0, other.basis().tables().size())
+            .map(ordinal -> ordinalIn(plan, other, ordinal))
+            .toArray();
+    if (Arrays.stream(ordinals).anyMatch(ordinal -> ordinal < 0)
+        || !plan.basis().catalog().current()
+        || (other.modifiesWithoutKey() && session.variable(Variables.SQL_SAFE_UPDATES))) {
+      return null;
     }
+    Execution next = execution.successor(parameters, ordinals);
+    return other.basis().estimates().assumptionsHold(next) ? next : null;
+  }
+
+  /** The position in {@code plan} of another plan's table, or -1. */
+  private static int ordinalIn(StatementPlan plan, StatementPlan other, int ordinal) {
+    int past = plan.basis().pastTimes().size();
+    TableDef wanted = other.basis().tables().get(ordinal);
+    List<TableDef> tables = plan.basis().tables();
+    return (ordinal < past ? IntStream.of(ordinal) : IntStream.range(past, tables.size()))
+        .filter(
+            i -> tables.get(i).id() == wanted.id() && tables.get(i).version() == wanted.version())
+        .findFirst()
+        .orElse(-1);
   }
 
   /** The operators and tables of a plan, without its estimates. */
@@ -191,7 +228,7 @@ final class AdaptiveRun {
     Stream<Operator> subQueries =
         plan.basis().subQueries().stream()
             .flatMap(each -> Stream.<Operator>ofNullable(each.materialized()));
-    return Stream.concat(Stream.of(plan.expectation().root()), subQueries)
+    return Stream.concat(Stream.ofNullable(Explanation.source(plan)), subQueries)
         .flatMap(AdaptiveRun::shape)
         .toList();
   }

@@ -45,13 +45,12 @@ final class PlanRunner {
   }
 
   private final ServerInfo server;
-
   private final SpillSpace spillSpace;
   private final TableActivity activity;
+  private final CorrectedPlans correctedPlans = new CorrectedPlans();
 
   PlanRunner(ServerInfo server, SpillSpace spillSpace, TableActivity activity) {
     this.server = server;
-
     this.spillSpace = spillSpace;
     this.activity = activity;
   }
@@ -117,7 +116,8 @@ final class PlanRunner {
         if (plan.expectation() == null) {
           run(plan, execution, sink);
         } else {
-          new AdaptiveRun(session, parameters, source, sink).run(plan, execution, this::run);
+          new AdaptiveRun(session, parameters, source, sink, correctedPlans)
+              .run(plan, execution, this::run);
         }
         recorded.executed(execution);
         return;

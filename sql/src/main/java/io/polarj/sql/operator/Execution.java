@@ -107,6 +107,14 @@ public final class Execution extends EvalContext implements SearchContext {
     return monitor;
   }
 
+  /** Call it before the first effect that a second run would repeat. */
+  public void stopMonitor() {
+    if (monitor != null) {
+      monitor.stop();
+      monitor = null;
+    }
+  }
+
   /** For a statement that changes no rows, since workers read through its transaction. */
   public void allowParallelScans() {
     parallelScans = true;

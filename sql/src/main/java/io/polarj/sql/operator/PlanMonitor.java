@@ -37,8 +37,8 @@ public final class PlanMonitor {
     dueWork = work;
   }
 
-  /** Ends the checkpoints, because the execution has had an effect. */
-  public void stop() {
+  /** Ends the checkpoints. */
+  void stop() {
     dueWork = Long.MAX_VALUE;
   }
 

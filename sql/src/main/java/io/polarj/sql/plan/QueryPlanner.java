@@ -28,7 +28,6 @@ import io.polarj.sql.plan.analysis.TreeKey;
 import io.polarj.sql.plan.batch.BatchChoice;
 import io.polarj.sql.plan.batch.FloatingSums;
 import io.polarj.sql.plan.estimate.Compilation;
-import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.JoinPlanner;
@@ -76,22 +75,20 @@ public final class QueryPlanner extends LevelPlanner {
     if (FloatingSums.readOtherParts(rel)) {
       context.forbidBatches();
     }
-    context.feedback().query(rel);
     Planned planned = new QueryPlanner(context, Set.of(), false).planWhole(rel, Request.of(needs));
     context.recordCost(context.queryCost().work(planned, context.subQueryPlans()));
-    if (context.feedback().isObserved()) {
-      double work = context.queryCost().asPlanned(planned, context.subQueryPlans());
-      context.feedback().expect(new Expectation(planned.node(), work, context.steps()));
-    }
+    context.recordSource(planned);
     return planned.node();
   }
 
   /** Plans the source of an UPDATE or DELETE: all columns, followed by the stored row. */
   public static PlanNode changes(PlanContext context, RelNode rel) {
     ImmutableBitSet all = ImmutableBitSet.range(rel.getRowType().getFieldCount());
-    return new QueryPlanner(context, Set.of(), true)
-        .plan(LogicalRewrites.rewrite(rel, context), Request.of(RequiredFields.evaluated(all)))
-        .node();
+    Planned planned =
+        new QueryPlanner(context, Set.of(), true)
+            .plan(LogicalRewrites.rewrite(rel, context), Request.of(RequiredFields.evaluated(all)));
+    context.recordSource(planned);
+    return planned.node();
   }
 
   /** Compiles an expression whose input row does not come from a query. */

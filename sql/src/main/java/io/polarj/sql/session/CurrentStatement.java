@@ -157,6 +157,11 @@ public final class CurrentStatement {
     }
   }
 
+  /** Whether this is within {@link #planWith}. */
+  public boolean plansAgain() {
+    return corrections != Corrections.NONE;
+  }
+
   public Corrections corrections() {
     return corrections;
   }

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +42,6 @@ final class AdaptiveJoinsTest {
     engine = StoredDatabase.create(new LocalFileSystem(directory, false), EngineConfig.small());
     db = new SqlFixture(engine);
     SkewedJoins.load(db);
-    db.run("SET polarj_parallel_degree = 1");
   }
 
   @AfterAll
@@ -50,9 +49,10 @@ final class AdaptiveJoinsTest {
     engine.close();
   }
 
-  @AfterEach
-  void resetSession() {
-    db.run("SET polarj_batch_execution = DEFAULT, polarj_parallel_degree = 1");
+  @BeforeEach
+  void emptyPlanCache() {
+    db = new SqlFixture(engine);
+    db.run("SET polarj_parallel_degree = 1");
   }
 
   /** The answer of a plan that neither adapts nor starts over. */
@@ -70,8 +70,9 @@ final class AdaptiveJoinsTest {
       String description = "seed " + SEED + ": " + query.text("");
       db.run("SET polarj_parallel_degree = 4");
       String parallel = db.query(query.text(""));
-      db.run("SET polarj_parallel_degree = 1");
+      emptyPlanCache();
       Work work = Work.of(db, query.text(""));
+      assertThat(work.restarts()).as(description).isLessThan(4);
       Work best =
           query.hintedOrders().stream()
               .map(order -> Work.of(db, query.text(order)))
@@ -85,16 +86,25 @@ final class AdaptiveJoinsTest {
 
   @Test
   void popularKeyMovesToBatchesAndOtherKeysPayNothing() {
-    for (int run = 0; run < 2; run++) {
+    String expected = fixedAnswer(TOTALS + 1);
+    for (int run = 0; run < CorrectedPlans.MAX_USES + 3; run++) {
       Work rare = Work.of(db, TOTALS + 2);
       assertThat(rare.rows()).isLessThan(10);
       assertThat(rare.restarts()).isZero();
       Work popular = Work.of(db, TOTALS + 1);
-      assertThat(popular.answer()).isEqualTo(fixedAnswer(TOTALS + 1));
-      assertThat(popular.restarts()).isEqualTo(1);
+      assertThat(popular.answer()).isEqualTo(expected);
+      assertThat(popular.restarts()).isEqualTo(run % (CorrectedPlans.MAX_USES + 1) == 0 ? 1 : 0);
       assertThat(popular.batchRuns()).isEqualTo(1);
       assertThat(popular.lookups()).isLessThan(8000);
     }
+  }
+
+  @Test
+  void correctedPlanIsNotKeptForAnotherValueOfAVariable() {
+    db.run("SET @code = 1");
+    assertThat(Work.of(db, TOTALS + "@code").restarts()).isEqualTo(1);
+    db.run("SET @code = 2");
+    assertThat(Work.of(db, TOTALS + "@code").rows()).isLessThan(10);
   }
 
   @ParameterizedTest
@@ -149,15 +159,8 @@ final class AdaptiveJoinsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        " FOR SHARE",
-        " FOR UPDATE OF r",
-        " AND (@seen := t.id) > 0",
-        " AND RAND() < 2",
-        " AND EXISTS (SELECT 1 FROM s0 FOR UPDATE)"
-      })
-  void queryWithLocksOrEffectsRunsOnce(String end) {
+  @ValueSource(strings = {" AND (@seen := t.id) > 0", " AND RAND() < 2"})
+  void queryWithEffectsRunsOnce(String end) {
     Work work = Work.of(db, TOTALS + 1 + end);
     assertThat(work.restarts()).isZero();
     assertThat(work.answer()).isEqualTo(fixedAnswer(TOTALS + 1));
@@ -184,6 +187,17 @@ final class AdaptiveJoinsTest {
     writer.run("UPDATE s3 SET r1 = r1 - 1 WHERE id = 1");
     assertThat(work.restarts()).isEqualTo(1);
     assertThat(work.answer()).isEqualTo(expected).isNotEqualTo(changed);
+  }
+
+  /** The hints leave no better plan, so the first one continues after the planner has run. */
+  @Test
+  void planningAgainKeepsTheSnapshotUnderReadCommitted() {
+    String query =
+        "SELECT /*+ JOIN_ORDER(d, p, t, r) NO_BNL() */ SUM(t.r1), MAX(r.code)" + POPULAR + 1;
+    db.runAll("SET TRANSACTION ISOLATION LEVEL READ COMMITTED", "BEGIN");
+    String answer = db.query(query);
+    db.run("COMMIT");
+    assertThat(answer).isEqualTo(fixedAnswer(TOTALS + 1));
   }
 
   /** The order is fixed and the query stays on rows, so only the join itself can adapt. */

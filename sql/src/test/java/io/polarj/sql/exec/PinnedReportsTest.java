@@ -128,20 +128,32 @@ final class PinnedReportsTest {
   }
 
   @Test
+  void rowPlanThatOnlyOtherNodesMayHaveRunGetsAWarning() throws SQLException {
+    String query = POPULAR.replace("MAX", "MIN").replace("= 1", "= 2");
+    call("pin_plan", query);
+    assertThat(client.rows("SHOW WARNINGS")).singleElement().asString().contains("has not run");
+    call("drop_rule", query);
+    client.rows(query);
+    call("pin_plan", query);
+    assertThat(client.rows("SHOW WARNINGS")).isEmpty();
+  }
+
+  @Test
   void restartIsOneExecutionAndKeepsTheHintsOfItsRule() throws SQLException {
-    client.run("CALL dbms_rule.limit_concurrency('test', '" + POPULAR + "', 1, 0)");
+    String query = POPULAR + " AND r.id > 0"; // No other test has left a corrected plan for it.
+    client.run("CALL dbms_rule.limit_concurrency('test', '" + query + "', 1, 0)");
     long restarts = client.status("Polarj_query_restarts");
-    List<String> answer = client.rows(POPULAR);
+    List<String> answer = client.rows(query);
     assertThat(client.status("Polarj_query_restarts")).isEqualTo(restarts + 1);
     assertThat(client.rows("SELECT HITS, REJECTED FROM information_schema.POLARJ_STATEMENT_RULES"))
         .containsExactly("1|0");
 
     client.run(
         "CALL dbms_rule.set_hints('test', '"
-            + POPULAR
+            + query
             + "', 'SET_VAR(polarj_batch_execution = OFF)')");
     long runs = client.status("Polarj_batch_runs");
-    assertThat(client.rows(POPULAR)).isEqualTo(answer);
+    assertThat(client.rows(query)).isEqualTo(answer);
     assertThat(client.status("Polarj_batch_runs")).isEqualTo(runs);
   }
 }

@@ -185,32 +185,25 @@ public record RuleProcedures(SqlEngine engine, Session session) {
 
   private String pinnedHints(RuleTarget target) {
     String sample = target.sample();
+    Optional<PlanHints.Result> executed =
+        engine.rules().hintsOfCachedPlan(target.schema(), target.digest());
     PlanHints.Result pinned =
-        sample == null
-            ? engine
-                .rules()
-                .hintsOfCachedPlan(target.schema(), target.digest())
-                .orElseThrow(() ->
-                    SqlError.RULE_INVALID.with(
-                        "the primary has no cached plan for this digest; give the statement with typical values"))
-            : planned(target.schema(), sample);
+        sample != null
+            ? planned(target.schema(), sample)
+            : executed.orElseThrow(() ->
+                SqlError.RULE_INVALID.with(
+                    "the primary has no cached plan for this digest; give the statement with typical values"));
     if (pinned.hints().isEmpty()) {
       throw SqlError.RULE_INVALID.with("the statement reads no table, so it has no plan to pin");
     }
-    // Only the cached plan has run, so only it knows whether executions have given it up.
-    String refusal =
-        sample == null || pinned.refusal() != null
-            ? pinned.refusal()
-            : engine
-                .rules()
-                .hintsOfCachedPlan(target.schema(), target.digest())
-                .filter(cached -> cached.hints().equals(pinned.hints()))
-                .map(PlanHints.Result::refusal)
-                .orElse(null);
+    String refusal = pinned.refusalAfter(executed.stream().toList());
     if (refusal != null) {
       throw SqlError.RULE_INVALID.with(refusal);
     }
     pinned.unpinned().forEach(part -> session.warnings().warn(SqlError.RULE_PINS_PART, part));
+    if (pinned.endsRestarts() && executed.isEmpty()) {
+      session.warnings().warn(SqlError.RULE_PINS_UNTRIED_PLAN);
+    }
     return pinned.hints();
   }
 

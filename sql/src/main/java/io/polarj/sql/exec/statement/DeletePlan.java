@@ -29,7 +29,7 @@ record DeletePlan(
   public void run(Execution execution, ResultSink sink) {
     TableWriter writer = target.open(execution).batched();
     long deleted = 0;
-    try (RowSource rows = source.open(execution);
+    try (RowSource rows = HeldRows.open(this, source, execution);
         SpillList<Row> found = new SpillList<>(execution.memory(), Row.class)) {
       for (Object[] row = rows.next(); row != null; row = rows.next()) {
         Row current = (Row) row[row.length - 1];

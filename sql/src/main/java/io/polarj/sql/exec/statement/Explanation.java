@@ -54,9 +54,10 @@ public final class Explanation {
   }
 
   /** The operators that read the statement's rows, or null if it reads none. */
-  static PlanNode source(StatementPlan plan) {
+  public static PlanNode source(StatementPlan plan) {
     return switch (plan) {
       case QueryPlan query -> query.node();
+      case AnalyzePlan analyzed -> source(analyzed.plan());
       case IntoVariablesPlan into -> source(into.query());
       case IntoFilePlan into -> source(into.query());
       case UpdatePlan update -> update.source();

@@ -54,7 +54,7 @@ public record InsertPlan(
       } else if (collect) {
         insertCollected(execution, run);
       } else {
-        readSource(execution, values -> run.insert(targetColumns, values));
+        read(HeldRows.open(this, source, execution), values -> run.insert(targetColumns, values));
       }
       run.finish();
     }
@@ -73,7 +73,7 @@ public record InsertPlan(
 
   private void insertCollected(Execution execution, InsertRun run) {
     try (SpillList<Object[]> collected = SpillList.ofRows(execution.memory())) {
-      readSource(execution, collected::add);
+      read(source.open(execution), collected::add);
       for (int i = 0; i < collected.size(); i++) {
         execution.tick();
         run.insert(targetColumns, collected.get(i));
@@ -94,8 +94,8 @@ public record InsertPlan(
     return values;
   }
 
-  private void readSource(Execution execution, Consumer<Object[]> computed) {
-    try (RowSource found = source.open(execution)) {
+  private void read(RowSource found, Consumer<Object[]> computed) {
+    try (found) {
       for (Object[] row = found.next(); row != null; row = found.next()) {
         computed.accept(values(row));
       }

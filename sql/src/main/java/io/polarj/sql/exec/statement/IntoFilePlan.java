@@ -8,6 +8,7 @@ import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.program.OutputFile;
 import io.polarj.sql.metadata.variable.TableVariables;
 import io.polarj.sql.operator.Execution;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowSink;
@@ -22,6 +23,12 @@ record IntoFilePlan(QueryPlan query, OutputFile file) implements StatementPlan.R
   @Override
   public Basis basis() {
     return query.basis();
+  }
+
+  /** The file is announced before its first row. */
+  @Override
+  public Expectation expectation() {
+    return null;
   }
 
   @Override

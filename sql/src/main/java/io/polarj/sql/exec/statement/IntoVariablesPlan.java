@@ -7,7 +7,6 @@ import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.metadata.program.VariableTarget;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.ProjectNode;
-import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import io.polarj.sql.session.result.RowSink;
@@ -42,11 +41,6 @@ record IntoVariablesPlan(QueryPlan query, ProjectNode selectList, List<VariableT
   }
 
   @Override
-  public Expectation expectation() {
-    return query.expectation();
-  }
-
-  @Override
   public boolean writes() {
     return query.writes();
   }
@@ -73,9 +67,7 @@ record IntoVariablesPlan(QueryPlan query, ProjectNode selectList, List<VariableT
   }
 
   private void assign(Object[] row, Execution execution) {
-    if (execution.monitor() != null) {
-      execution.monitor().stop();
-    }
+    execution.stopMonitor();
     for (int i = 0; i < variables.size(); i++) {
       Object value = selectList == null ? row[i] : selectList.field(i, row, execution);
       ColumnType type = query.columns().get(i).type();

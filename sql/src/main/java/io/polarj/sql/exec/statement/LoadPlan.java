@@ -8,6 +8,7 @@ import io.polarj.sql.exec.load.FileSource;
 import io.polarj.sql.metadata.variable.CharsetVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.ast.LoadData;
+import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultSink;
 import java.io.IOException;
@@ -48,6 +49,12 @@ public record LoadPlan(LoadData statement, InsertPlan insert, FileSource files)
   @Override
   public Basis basis() {
     return insert.basis();
+  }
+
+  /** A client sends its file only once. */
+  @Override
+  public Expectation expectation() {
+    return null;
   }
 
   @Override

@@ -25,6 +25,7 @@ import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -52,10 +53,21 @@ public final class PlanHints {
    *
    * @param unpinned describes the parts of the plan that no hint can express
    * @param refusal why these hints could cost far more than the plan does, or null
+   * @param endsRestarts whether the plan can start over, but cannot with these hints
    */
-  public record Result(String hints, List<String> unpinned, @Nullable String refusal) {}
+  public record Result(
+      String hints, List<String> unpinned, @Nullable String refusal, boolean endsRestarts) {
+    /** The refusal of this plan, or of an equal one among those that have run. */
+    public @Nullable String refusalAfter(Collection<Result> executed) {
+      return Stream.concat(Stream.of(this), executed.stream())
+          .filter(plan -> plan.hints.equals(hints))
+          .flatMap(plan -> Stream.ofNullable(plan.refusal))
+          .findFirst()
+          .orElse(null);
+    }
+  }
 
-  private static final String IN_VIEW = "the tables within a view";
+  private static final String IN_VIEW = "the tables within a view (put index hints into the view)";
 
   private enum Method {
     HASH_JOIN,
@@ -88,10 +100,14 @@ public final class PlanHints {
     }
     plan.basis().subQueries().forEach(derived::subQuery);
     if (derived.accesses.isEmpty() && derived.batchScans == 0 && derived.unpinned.isEmpty()) {
-      return new Result("", List.of(), null);
+      return new Result("", List.of(), null, false);
     }
     String hints = derived.hints(plan.basis().hints().rewrites());
-    return new Result(hints, List.copyOf(derived.unpinned), derived.refusal(plan.expectation()));
+    return new Result(
+        hints,
+        List.copyOf(derived.unpinned),
+        derived.refusal(plan.expectation()),
+        derived.batchScans == 0 && plan.expectation() != null);
   }
 
   /**
@@ -102,7 +118,8 @@ public final class PlanHints {
     if (batchScans == 0) {
       return expected != null && expected.abandoned().get()
           ? "executions have given this plan up for a better one, which a pin would prevent; pin a"
-              + " statement with other hints, such as SET_VAR(polarj_batch_execution = FORCED)"
+              + " statement with other hints, such as the JOIN_ORDER that EXPLAIN ANALYZE shows, or"
+              + " SET_VAR(polarj_batch_execution = FORCED)"
           : null;
     }
     boolean displaces =
@@ -181,7 +198,7 @@ public final class PlanHints {
       }
     }
     if (joins && inBatches) {
-      unpinned.add("the order of a join on batches"); // A join hint asks for rows.
+      unpinned.add("the order of a join on batches (JOIN_ORDER would move it to rows)");
       belowBatchJoins.addAll(tables);
     } else if (joins) {
       joined(last, node);

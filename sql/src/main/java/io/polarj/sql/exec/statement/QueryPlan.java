@@ -8,7 +8,6 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.ProjectNode;
 import io.polarj.sql.operator.RowSource;
 import io.polarj.sql.operator.order.Limits;
-import io.polarj.sql.plan.estimate.Expectation;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.result.ResultColumns;
 import io.polarj.sql.session.result.ResultSink;
@@ -26,8 +25,7 @@ record QueryPlan(
     List<ResultColumn> columns,
     boolean writes,
     boolean limited,
-    CountedLimits counted,
-    Expectation expectation)
+    CountedLimits counted)
     implements StatementPlan.Read {
   /**
    * Limits that are applied while all rows are counted. The projections, innermost first, are

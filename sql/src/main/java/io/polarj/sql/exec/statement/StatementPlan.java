@@ -34,6 +34,7 @@ public interface StatementPlan extends Explainable {
       Footprint footprint,
       List<SubQueryPlan> subQueries,
       double cost,
+      Expectation expectation,
       boolean locksReads,
       List<Expr> narrowedConstants,
       boolean cacheable) {
@@ -72,7 +73,7 @@ public interface StatementPlan extends Explainable {
 
   /** Null unless the statement may be planned again while it runs. */
   default Expectation expectation() {
-    return null;
+    return basis().expectation();
   }
 
   @Override

@@ -98,6 +98,8 @@ public final class StatementPlanner {
     Execution peek = new Execution(parameters, session, transaction, null);
     PlanContext context =
         new PlanContext(
+            bound,
+            session.statement().corrections(),
             peek,
             parameters != null,
             SubQueries::new,
@@ -106,7 +108,6 @@ public final class StatementPlanner {
             def -> StatementTables.reopen(session, def),
             informationSchema::source);
     context.rewrites(origin.hints().rewrites());
-    context.correct(session.statement().corrections());
     bound.pastTables().forEach(past -> context.addPastTable(past, toStore(past.time(), context)));
     return switch (bound) {
       case BoundQuery query
@@ -134,6 +135,7 @@ public final class StatementPlanner {
         origin.footprint(),
         context.subQueryPlans(),
         context.cost(),
+        context.expectation(),
         context.locking().locksReads(),
         bound.narrowedConstants().stream().map(node -> expression(node, context)).toList(),
         bound.cacheable() && context.reusable());
@@ -194,8 +196,7 @@ public final class StatementPlanner {
             query.columns(),
             query.hasLockingClause(),
             limited,
-            counted == null ? null : new QueryPlan.CountedLimits(counted, selectLists),
-            context.feedback().expectation());
+            counted == null ? null : new QueryPlan.CountedLimits(counted, selectLists));
     if (query.targets().isEmpty()) {
       return plan;
     }

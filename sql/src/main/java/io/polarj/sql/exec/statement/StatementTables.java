@@ -30,13 +30,16 @@ public final class StatementTables {
   public static boolean lock(Session session, BoundStatement bound) {
     List<TableDef> defs =
         bound.tables().stream().filter(table -> !table.virtual()).map(PolarTable::def).toList();
-    return defs.isEmpty()
-        || open(
-                session,
-                session.transactions().beginPlanning(),
-                defs,
-                def -> !session.writes().readOnlyEndpoint() && writes(bound, def))
-            != null;
+    if (defs.isEmpty()) {
+      return true;
+    }
+    // A running statement keeps its snapshot, which a new one would release under READ COMMITTED.
+    Transaction transaction =
+        session.statement().plansAgain()
+            ? session.transactions().require()
+            : session.transactions().beginPlanning();
+    Predicate<TableDef> written = def -> !session.writes().readOnlyEndpoint() && writes(bound, def);
+    return open(session, transaction, defs, written) != null;
   }
 
   /** Locks a plan's views and functions, after its tables. Returns false if DDL has changed one. */

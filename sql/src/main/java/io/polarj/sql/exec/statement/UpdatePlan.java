@@ -51,7 +51,7 @@ public record UpdatePlan(
     int matched = 0;
     long changed = 0;
     int warnings = execution.session().warnings().count();
-    try (RowSource rows = source.open(execution);
+    try (RowSource rows = HeldRows.open(this, source, execution);
         SpillList<Object[]> pending = SpillList.ofRows(execution.memory())) {
       Object[] row = rows.next();
       for (; row != null && matched < readAhead; row = rows.next()) {

@@ -6,6 +6,7 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.context.StoredPrograms;
 import io.polarj.sql.metadata.program.TableTriggers;
 import io.polarj.sql.metadata.program.Trigger;
+import io.polarj.sql.operator.Execution;
 import io.polarj.sql.parse.Programs;
 import io.polarj.sql.session.Session;
 import java.util.EnumMap;
@@ -15,13 +16,15 @@ import java.util.Map;
 /** Fires the triggers of one table for one statement. Used by one thread. */
 public final class RowTriggers {
   private final TableDef table;
+  private final Execution execution;
   private final Session session;
   private final TableTriggers triggers;
   private Map<Trigger.Point, List<StoredPrograms.TriggerAction>> prepared;
 
-  RowTriggers(TableDef table, Session session) {
+  RowTriggers(TableDef table, Execution execution) {
     this.table = table;
-    this.session = session;
+    this.execution = execution;
+    this.session = Session.of(execution);
     this.triggers = session.writes().replicating() ? TableTriggers.NONE : TableTriggers.of(table);
   }
 
@@ -49,6 +52,7 @@ public final class RowTriggers {
     if (!any()) {
       return;
     }
+    execution.stopMonitor();
     if (prepared == null) {
       prepared = new EnumMap<>(Trigger.Point.class);
     }

@@ -62,7 +62,7 @@ public final class TableWriter {
     transaction = execution.transaction();
     placement = Placement.of(target.table(), target.namedLeaves(), execution);
     table = execution.table(target.ordinal());
-    triggers = new RowTriggers(table.def(), Session.of(execution));
+    triggers = new RowTriggers(table.def(), execution);
     store = new RowStore(target.engine(), table, placement);
     ids =
         new GeneratedIds(
@@ -303,6 +303,7 @@ public final class TableWriter {
 
   /** Runs one row's change. With IGNORE, a violation undoes the change and its cascades. */
   private boolean write(BooleanSupplier change) {
+    execution.stopMonitor();
     Savepoint before = needsSavepoints ? transaction.savepoint() : null;
     ConstraintViolation violation;
     try {

@@ -19,6 +19,7 @@ import io.polarj.sql.plan.estimate.Compilation;
 import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.RangeSize;
 import io.polarj.sql.plan.estimate.Restriction;
+import io.polarj.sql.plan.estimate.ScanLocking;
 import io.polarj.sql.plan.estimate.SubQueryValues;
 import io.polarj.sql.plan.estimate.TableEstimates;
 import io.polarj.sql.plan.range.KeyLayout;
@@ -70,8 +71,6 @@ public final class AccessPaths {
    * outlives the statistics. It is costed with this many extra rows, each at a higher price.
    */
   private static final double LOCKED_TABLE_ROWS = 100;
-
-  private static final double LOCKED_TABLE_FACTOR = 8;
 
   /** Ranges of a secondary index with this share of a larger table count as locking all of it. */
   private static final double LOCKED_TABLE_SHARE = 0.9;
@@ -372,7 +371,7 @@ public final class AccessPaths {
     boolean probes = ranges.skipped() > 0 || (ranges.subQuery() != null && !locks());
     double cost =
         Math.max(1, size.ranges()) * (probes ? PROBE_COST : DIVE_COST) * searchFactor()
-            + priced * rowCost(index, covering) * (locksTable ? LOCKED_TABLE_FACTOR : 1)
+            + priced * rowCost(index, covering) * (locksTable ? ScanLocking.LOCKED_TABLE_FACTOR : 1)
             + size.rows()
                 * MEMBERSHIP_COST
                 * (goal.subQueries() - (ranges.subQuery() == null ? 0 : 1));

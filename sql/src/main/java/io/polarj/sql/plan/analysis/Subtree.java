@@ -74,6 +74,10 @@ public final class Subtree {
     return Volatility.of(rel) != Volatility.VOLATILE && !StoredCalls.in(rel);
   }
 
+  public static boolean hasNoEffects(RexNode node) {
+    return Volatility.of(node) != Volatility.VOLATILE && !StoredCalls.in(node);
+  }
+
   private static boolean isRepeatable(References references) {
     return !references.callsVolatileBuiltIn() && !references.callsStoredFunction();
   }

@@ -23,6 +23,7 @@ import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.estimate.QueryCost;
 import io.polarj.sql.plan.estimate.SubQueryPlan;
+import io.polarj.sql.plan.join.JoinFeedback;
 import io.polarj.sql.plan.rewrite.LateSelectList;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.List;
@@ -178,12 +179,16 @@ public final class BatchChoice {
       return rows;
     }
     double rowCost = context.queryCost().of(rows) + subQueryWork(rel, request, rows, List.of());
-    if (mode == BatchMode.ON && rowCost < MIN_ROW_COST) {
+    double leastRowCost = JoinFeedback.leastRowCost(context.feedback(), rel);
+    if (mode == BatchMode.ON && Math.max(rowCost, leastRowCost) < MIN_ROW_COST) {
       return rows;
     }
     double share = shareRead(rel, request, rows);
     if (share < 1) {
       rowCost = Math.min(rowCost, rows.cost() * share);
+    }
+    if (share > 0) {
+      rowCost = Math.max(rowCost, leastRowCost);
     }
     // A part that stops early is left to its cost, so FORCED keeps on batches whatever ON puts
     // there.

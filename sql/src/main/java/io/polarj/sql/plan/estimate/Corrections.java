@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,6 +40,7 @@ public final class Corrections {
   private final Map<Long, Double> inputRows = new HashMap<>();
   private final Map<Set<Long>, Matches> matches = new HashMap<>();
   private final Map<Lookup, Double> lookupCosts = new HashMap<>();
+  private double leastRowCost;
   private double largestRise = 1;
   private double largestFall = 1;
 
@@ -75,9 +77,27 @@ public final class Corrections {
     return largestFall;
   }
 
+  /** The inputs that a correction is about. */
+  public Stream<Long> inputs() {
+    return Stream.of(
+            inputRows.keySet().stream(),
+            matches.values().stream().map(Matches::input),
+            lookupCosts.keySet().stream().map(Lookup::input))
+        .flatMap(ids -> ids);
+  }
+
+  /**
+   * What a join of these inputs is taken to cost on rows at least. Its other estimates are likely
+   * to be wrong too, and they matter much less on batches.
+   */
+  public double leastRowCost() {
+    return leastRowCost;
+  }
+
   /** Adds the counts of a plan that was made with these corrections. */
-  public Corrections with(List<Observation> observations, Execution execution) {
+  public Corrections with(List<Observation> observations, Execution execution, long leastRowCost) {
     Corrections next = new Corrections();
+    next.leastRowCost = (double) leastRowCost;
     next.inputRows.putAll(inputRows);
     next.matches.putAll(matches);
     next.lookupCosts.putAll(lookupCosts);

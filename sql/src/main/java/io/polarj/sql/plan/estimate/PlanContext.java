@@ -7,6 +7,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.TableExpressions;
 import io.polarj.sql.bind.validate.AsOf;
 import io.polarj.sql.bind.validate.BindInputs;
@@ -16,6 +17,7 @@ import io.polarj.sql.metadata.variable.BatchMode;
 import io.polarj.sql.metadata.variable.QueryVariables;
 import io.polarj.sql.operator.Execution;
 import io.polarj.sql.operator.PastTables;
+import io.polarj.sql.operator.ValuesNode;
 import io.polarj.sql.operator.VirtualRows;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +68,8 @@ public final class PlanContext {
   private int slots;
   private long steps;
   private boolean allowsBatches = true;
-  private Feedback feedback;
+  private final Feedback feedback;
+  private Planned source;
   private final PlanMemo memo = new PlanMemo();
   private final Map<RelNode, SubQueryPlan> subQueryPlans = new LinkedHashMap<>();
   private final Set<RelNode> sortedPages = new HashSet<>(0);
@@ -75,8 +78,13 @@ public final class PlanContext {
   private final Map<Narrowing, RelNode> narrowedSubQueries = new HashMap<>();
   private final Map<RelNode, Integer> sharedSlots = new HashMap<>();
 
-  /** {@code peek} is an execution without tables, used to evaluate constants. */
+  /**
+   * {@code peek} is an execution without tables, used to evaluate constants. {@code corrections}
+   * hold for this execution's values, so a plan that has any is not cached.
+   */
   public PlanContext(
+      BoundStatement statement,
+      Corrections corrections,
       Execution peek,
       boolean parametersKnown,
       SubQueryPlanner.Factory subQueries,
@@ -89,7 +97,7 @@ public final class PlanContext {
     this.parametersKnown = parametersKnown;
     this.subQueries = subQueries;
     this.locking = locking;
-    this.feedback = new Feedback(locking, Corrections.NONE);
+    this.feedback = new Feedback(statement, locking, corrections);
     this.engine = engine;
     this.opener = opener;
     this.virtualTables = virtualTables;
@@ -114,12 +122,24 @@ public final class PlanContext {
     return feedback;
   }
 
-  /** The counts hold for this execution's values, so a plan that uses them is not cached. */
-  public void correct(Corrections corrections) {
-    if (!corrections.isEmpty()) {
-      feedback = new Feedback(locking, corrections);
-      reusable = false;
+  /** Records the plan for the rows that the statement returns or changes. */
+  public void recordSource(Planned planned) {
+    source = planned;
+  }
+
+  /** Null unless the finished plan may be given up while it runs. */
+  public Expectation expectation() {
+    if (!feedback.isObserved()) {
+      return null;
     }
+    Planned root = source != null ? source : new Planned(new ValuesNode(List.of()), 1, 1, true);
+    double work = queryCost.asPlanned(root, subQueryPlans());
+    return new Expectation(
+        work,
+        feedback.locks() ? work / ScanLocking.LOCKED_TABLE_FACTOR : work,
+        steps,
+        source != null && !locking.seesOwnWrites(feedback.source(), engine.catalog()),
+        !feedback.readsVariables());
   }
 
   /** The tables that executions open, in the order of their ordinals. */
@@ -362,7 +382,7 @@ public final class PlanContext {
 
   /** Whether the plan is also correct for other parameter values. */
   public boolean reusable() {
-    return reusable;
+    return reusable && feedback.corrections().isEmpty();
   }
 
   public void dependsOnParameterValues() {

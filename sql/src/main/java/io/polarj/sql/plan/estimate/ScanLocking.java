@@ -14,7 +14,10 @@ import io.polarj.sql.bind.BoundStatement;
 import io.polarj.sql.bind.BoundUpdate;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.context.ReadLocking;
+import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.program.TableTriggers;
+import io.polarj.sql.parse.ast.Statement.InsertMode;
+import io.polarj.sql.plan.analysis.Subtree;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.calcite.rel.BiRel;
@@ -27,11 +30,15 @@ import org.apache.calcite.rel.core.TableScan;
  * {@link ReadLocking}. Immutable.
  */
 public final class ScanLocking {
+  /** A scan that locks a whole table is priced at this multiple of its work. */
+  public static final double LOCKED_TABLE_FACTOR = 8;
+
   private final Set<RelNode> targets = new HashSet<>();
   private final ReadLocking locking;
   private final boolean locksReads;
   private final boolean updates;
   private final boolean query;
+  private final boolean onlyAddsRows;
   private final PolarTable written;
 
   public ScanLocking(BoundStatement statement, ReadLocking locking) {
@@ -57,6 +64,10 @@ public final class ScanLocking {
     locksReads = shared && locking.statements() != ReadLocking.Statements.NONE;
     updates = statement instanceof BoundUpdate;
     query = statement instanceof BoundQuery;
+    onlyAddsRows =
+        statement instanceof BoundInsert insert
+            && insert.mode() != InsertMode.REPLACE
+            && insert.onDuplicate().isEmpty();
     written =
         switch (statement) {
           case BoundInsert insert -> insert.table();
@@ -117,9 +128,33 @@ public final class ScanLocking {
   boolean mayChange(PolarTable table, Catalog catalog) {
     return written != null
         && ((updates && table.equals(written))
-            || !TableTriggers.of(written.def()).all().isEmpty()
-            || (table.def().foreignKeys().stream().anyMatch(ScanLocking::cascades)
-                && !catalog.referencesTo(ObjectName.of(written.def())).isEmpty()));
+            || firesTriggers()
+            || (receivesCascades(table) && isReferenced(catalog)));
+  }
+
+  /**
+   * Whether a write can change the source's later rows by a cascade, or by a variable that a
+   * trigger sets. A trigger cannot write to a table of its statement.
+   */
+  boolean seesOwnWrites(RelNode source, Catalog catalog) {
+    if (written == null) {
+      return false;
+    }
+    boolean mayCascade = firesTriggers() || (!onlyAddsRows && isReferenced(catalog));
+    return (mayCascade && Subtree.reads(source, ScanLocking::receivesCascades))
+        || (firesTriggers() && !Volatility.of(source).isFixed());
+  }
+
+  private boolean firesTriggers() {
+    return !TableTriggers.of(written.def()).all().isEmpty();
+  }
+
+  private boolean isReferenced(Catalog catalog) {
+    return !catalog.referencesTo(ObjectName.of(written.def())).isEmpty();
+  }
+
+  private static boolean receivesCascades(PolarTable table) {
+    return table.def().foreignKeys().stream().anyMatch(ScanLocking::cascades);
   }
 
   private static boolean cascades(ForeignKey key) {

@@ -4,11 +4,13 @@ import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.operator.JoinStage;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Subtree;
+import io.polarj.sql.plan.estimate.Corrections;
 import io.polarj.sql.plan.estimate.Feedback;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +35,24 @@ public final class JoinFeedback {
     this.ids = new long[graph.inputs().size()];
   }
 
+  /** {@link Corrections#leastRowCost} if the tree joins a corrected input, and otherwise 0. */
+  public static double leastRowCost(Feedback feedback, RelNode rel) {
+    Corrections corrections = feedback.corrections();
+    if (corrections.isEmpty()) {
+      return 0;
+    }
+    Set<Integer> tables = Subtree.tables(rel).map(feedback::number).collect(Collectors.toSet());
+    return tables.size() > 1 && corrections.inputs().anyMatch(id -> tables.contains(firstTable(id)))
+        ? corrections.leastRowCost()
+        : 0;
+  }
+
+  private static int firstTable(long id) {
+    return (int) (Math.abs(id) >> 32);
+  }
+
   private boolean applies() {
-    return runsOnce && feedback.isRepeatable();
+    return runsOnce && feedback.mayRestart();
   }
 
   private boolean corrects() {

@@ -308,9 +308,6 @@ final class JoinStep {
 
   /** Either method costs a small multiple of the better one, whatever the number of left rows. */
   private Adaptation adaptation(Lookup method, PartialJoin before, Planned left, double rows) {
-    if (!mayAdapt()) {
-      return Adaptation.NONE;
-    }
     double lookupCost = lookup == null ? 0 : cost(lookup, 1);
     JoinStage stage =
         kind == JoinKind.ANTI
@@ -330,7 +327,8 @@ final class JoinStep {
             && hashing().hasKey()
             && (method == null ? lookupCost < budget : !method.ordered() && !before.singleRow())
             && conditions.stream().allMatch(LogicalRewrites::plain)
-            && !StoredCalls.inAny(conditions);
+            && !StoredCalls.inAny(conditions)
+            && mayChangeMethod();
     return hasBothMethods
             && operator(method == null ? lookup : null, left.node(), rows, Adaptation.NONE)
                 instanceof MatchFinder other
@@ -338,11 +336,11 @@ final class JoinStep {
         : new Adaptation(stage, null, 0);
   }
 
-  /** Whether the query may read other rows of the input than those that its plan names. */
-  private boolean mayAdapt() {
+  /** Whether the statement may read other rows of the input than its plan names, and later. */
+  private boolean mayChangeMethod() {
     ScanLocking locking = planner.context().locking();
     return planner.context().rewrites()
-        && locking.isQuery()
+        && !Subtree.reads(input.rel(), planner.context()::mayChange)
         && Subtree.hasNoEffects(input.rel())
         && !Subtree.contains(
             input.rel(),
