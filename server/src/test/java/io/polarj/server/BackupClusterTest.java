@@ -2,6 +2,7 @@ package io.polarj.server;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.platform.disk.Directories;
@@ -36,6 +37,9 @@ class BackupClusterTest {
 
   private static final String GTIDS = "SELECT @@gtid_executed";
 
+  private static final String RULE = "CALL dbms_rule.%s(NULL, 'SELECT 1 FROM app.%s')";
+  private static final String REFUSED = "SELECT 1 FROM app.orders";
+
   @TempDir Path root;
 
   @Test
@@ -62,7 +66,7 @@ class BackupClusterTest {
       try (SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"));
           SqlSession open = SqlSession.open(cluster.jdbcUrl("app"))) {
         fill(sql, "newer");
-        sql.run(EVENT);
+        sql.run(EVENT, RULE.formatted("refuse", "newer"));
         sql.run(
             "ALTER TABLE newer REORGANIZE PARTITION btree INTO (PARTITION a VALUES LESS THAN (700), PARTITION b VALUES LESS THAN (900), PARTITION c VALUES LESS THAN MAXVALUE)",
             "ALTER TABLE newer DROP PARTITION a");
@@ -78,6 +82,7 @@ class BackupClusterTest {
             .until(() -> System.currentTimeMillis() > beforeDrop.toEpochMilli());
         sql.run("ALTER TABLE orders TRUNCATE PARTITION warm", "DROP TABLE orders");
         open.run("COMMIT");
+        sql.run(RULE.formatted("allow", "newer"));
       }
       await()
           .atMost(LIMIT)
@@ -103,6 +108,8 @@ class BackupClusterTest {
       for (SqlSession node : List.of(sql, replica)) {
         assertThat(node.run(CHECKSUM + "orders")).isEqualTo(orders);
         assertThat(node.run(SCHEDULER)).isEqualTo("OFF");
+        node.fails(1227, REFUSED);
+        node.fails(1227, "SELECT 1 FROM app.newer");
         assertThat(node.run(CHECKSUM + "newer")).isEqualTo(newer);
         assertThat(node.run("SELECT CONCAT(MIN(id), ' ', COUNT(*)) FROM newer PARTITION (b)"))
             .isEqualTo("700 200");
@@ -193,6 +200,7 @@ class BackupClusterTest {
   private static void backUpUnderLoad(EmbeddedPolarJ cluster, Path data) throws Exception {
     try (SqlSession sql = SqlSession.open(cluster.jdbcUrl("app"))) {
       fill(sql, "orders");
+      sql.run(RULE.formatted("refuse", "orders"));
       CompletableFuture<Void> backups =
           CompletableFuture.runAsync(
               () -> {
@@ -224,7 +232,7 @@ class BackupClusterTest {
       port = String.valueOf(cluster.port() + 50);
       fill(parent, "orders");
       String original = parent.run(CHECKSUM + "orders");
-      parent.run(EVENT);
+      parent.run(EVENT, RULE.formatted("refuse", "orders"));
       String gtids = parent.run(GTIDS);
       parent.run("BEGIN", "DELETE FROM orders WHERE id > 1");
       tool(data, "branch", "create", "trial", "--port", port).done();
@@ -232,6 +240,10 @@ class BackupClusterTest {
       assertThat(List.of(parent.run(SCHEDULER), onPort(port, SCHEDULER)))
           .containsExactly("ON", "OFF");
       assertThat(onPort(port, CHECKSUM + "orders")).isEqualTo(original);
+      assertThatThrownBy(() -> onPort(port, REFUSED)).cause().hasMessageContaining("refuses");
+      onPort(port, RULE.formatted("allow", "orders"));
+      assertThat(onPort(port, REFUSED)).startsWith("1");
+      parent.fails(1227, REFUSED);
       onPort(port, "UPDATE app.orders SET note = 'branch'");
       assertForked(gtids, onPort(port, GTIDS));
       onPort(port, "ALTER TABLE app.orders ADD KEY (note, id)");

@@ -270,6 +270,8 @@ class StandbyClusterTest {
   void proxiedSessionsFollowARoleSwapAndAPromotion(@TempDir Path first, @TempDir Path second)
       throws Exception {
     String insert = "INSERT INTO app.t VALUES ()";
+    String ruled = "SELECT COUNT(id) FROM app.t";
+    String rule = "CALL dbms_rule.%s(NULL, '" + ruled + "')";
     String level = "SELECT MAX(@@polarj_read_consistency) FROM app.t";
     String read = "SELECT CONCAT(@site, COUNT(*)) FROM app.t";
     try (Site east = new Site(first);
@@ -285,18 +287,28 @@ class StandbyClusterTest {
       try (SqlSession inEast = east.throughProxy();
           SqlSession inWest = west.throughProxy()) {
         inEast.run("SET @site = 'east'", insert);
+        await().atMost(LIMIT).until(() -> east.tool("upgrade", "finalize").code() == 0);
+        inEast.run(rule.formatted("refuse"));
         assertThat(inWest.run("SET @site = 'west'", read)).isEqualTo("west1");
+        inWest.fails(1227, ruled);
+        inWest.fails(1290, rule.formatted("allow"));
         assertThat(inWest.fails(1290, insert)).contains(":" + east.port);
 
         west.tool("standby", "switchover").done();
+        inWest.fails(1227, ruled);
+        inWest.run(rule.formatted("allow"));
         assertThat(inWest.run(insert, read)).isEqualTo("west2");
         assertThat(inEast.run(level))
             .as("a standby must not depend on its source")
             .isEqualTo("eventual");
         assertThat(inEast.run("SET polarj_read_consistency = 'strict'", read)).isEqualTo("east2");
         assertThat(inEast.fails(1290, insert)).contains(":" + west.port);
+        assertThat(inEast.run(ruled)).isEqualTo("2");
+        inWest.run(rule.formatted("refuse"));
+        inEast.run(read); // A strict read waits until the standby has the rule.
 
         east.tool("standby", "promote").done();
+        inEast.fails(1227, ruled);
         assertThat(inEast.run(insert, read)).isEqualTo("east3");
         assertThat(inEast.run("SET polarj_read_consistency = DEFAULT", level)).isEqualTo("strict");
       }
