@@ -66,11 +66,26 @@ public final class BackupWriter {
    * @param init whether a target that was emptied or replaced, or has lost objects, is accepted
    * @param includeCold whether the cold objects are copied into the target
    * @param full whether unchanged extents are read too
+   * @param lostWrites whether the volume may ever have lost acknowledged writes
    */
   public record Options(
-      long bytesPerSecond, boolean checkReused, boolean init, boolean includeCold, boolean full) {
+      long bytesPerSecond,
+      boolean checkReused,
+      boolean init,
+      boolean includeCold,
+      boolean full,
+      boolean lostWrites) {
     /** 64 MiB/s, or the rate that reads the pages in an hour if that is higher. */
     public static final long AUTOMATIC_RATE = -1;
+
+    public Options(
+        long bytesPerSecond, boolean checkReused, boolean init, boolean includeCold, boolean full) {
+      this(bytesPerSecond, checkReused, init, includeCold, full, false);
+    }
+
+    public Options withLostWrites(boolean lost) {
+      return new Options(bytesPerSecond, checkReused, init, includeCold, full, lost);
+    }
   }
 
   /**
@@ -285,7 +300,13 @@ public final class BackupWriter {
       throws IOException {
     try {
       return Optional.of(
-          ChangedExtents.since(previous, repository, storage.log(checkpoint), checkpoint, output));
+          ChangedExtents.since(
+              previous,
+              repository,
+              storage.log(checkpoint),
+              checkpoint,
+              options.lostWrites(),
+              output));
     } catch (ChangedExtents.UnknownException e) {
       output.accept("reading all pages: " + e.getMessage());
       return Optional.empty();

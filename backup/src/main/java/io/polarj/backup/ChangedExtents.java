@@ -32,6 +32,11 @@ import java.util.function.Consumer;
  * <p>A backup's pages may lack any change after its checkpoint, and a snapshot's pages may have any
  * change up to the end of its log. All redo between those two points therefore counts. It comes
  * from the previous backup, the archive and the snapshot's log.
+ *
+ * <p>That redo may span restarts, promotions and restores, as long as the backup's log is a prefix
+ * of the snapshot's. Otherwise the backup's pages may have changes that the snapshot's log lacks.
+ * Lost writes break the link between redo and pages too: a recovery then begins its timeline before
+ * changes that are in the pages already.
  */
 final class ChangedExtents {
   /** This much redo is read even for a smaller database. */
@@ -66,12 +71,16 @@ final class ChangedExtents {
     previousPages = previous.filePages();
   }
 
-  /** {@code log} and {@code checkpoint} are the snapshot's. */
+  /**
+   * {@code log} and {@code checkpoint} are the snapshot's. With {@code lostWrites}, only the redo
+   * of a single start is trusted.
+   */
   static ChangedExtents since(
       PreviousBackup previous,
       Repository repository,
       LogStore log,
       Checkpoint checkpoint,
+      boolean lostWrites,
       Consumer<String> output)
       throws IOException, UnknownException {
     Manifest backup = previous.manifest();
@@ -85,12 +94,16 @@ final class ChangedExtents {
     try {
       LogSummary end = changes.addSnapshotLog(log, checkpoint);
       require(
-          backup.start().epoch() == checkpoint.epoch()
-              && backup.timelines().current().equals(end.timelines().current())
-              && backup.endLsn() <= end.endLsn(),
-          "the previous backup is from another start of the database");
+          backup.endLsn() <= end.endLsn() && TimelineHead.of(backup).belongsTo(end.timelines()),
+          "the previous backup is not part of this database's history");
+      require(
+          !lostWrites
+              || (backup.start().epoch() == checkpoint.epoch()
+                  && backup.timelines().current().equals(end.timelines().current())),
+          "the volume may have lost writes, and the previous backup is from another start");
       if (backup.endLsn() < checkpoint.lsn()) {
-        changes.addRedoAfter(backup, repository, log, checkpoint.lsn(), output);
+        TimelineHead head = TimelineHead.of(backup).advance(end.timelines(), checkpoint.lsn());
+        changes.addRedo(backup.endLsn(), head, repository, log, output);
       }
       previous.contents().forEachGroup(repository, backup.start().lsn(), changes::add);
     } catch (DamagedObjectException | EngineException.Corruption e) {
@@ -111,18 +124,17 @@ final class ChangedExtents {
   }
 
   /** Reads the log first, because log nodes release redo once it is archived. */
-  private void addRedoAfter(
-      Manifest backup, Repository repository, LogStore log, long toLsn, Consumer<String> output)
+  private void addRedo(
+      long fromLsn, TimelineHead head, Repository repository, LogStore log, Consumer<String> output)
       throws IOException, UnknownException {
-    ArchivedRedo archive =
-        new ArchivedRedo(
-            new Inventory(repository), TimelineHead.of(backup).advance(toLsn), backup.endLsn());
+    ArchivedRedo archive = new ArchivedRedo(new Inventory(repository), head, fromLsn);
+    long toLsn = head.endLsn();
     long archivedLsn = archive.missing().map(Segment::startLsn).orElse(toLsn);
     if (archivedLsn < toLsn) {
       addRetainedLog(log, archivedLsn, toLsn);
     }
     try (Step step =
-        Step.ofBytes("finding changes in the archive", archivedLsn - backup.endLsn(), output)) {
+        Step.ofBytes("finding changes in the archive", archivedLsn - fromLsn, output)) {
       archive.forEachGroup(archivedLsn, step, this::add);
     }
   }

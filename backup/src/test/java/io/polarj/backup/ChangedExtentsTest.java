@@ -2,6 +2,7 @@ package io.polarj.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.polarj.backup.archive.Inventory;
 import io.polarj.backup.archive.Segment;
 import io.polarj.backup.repository.Contents;
 import io.polarj.backup.repository.Extent;
@@ -9,9 +10,14 @@ import io.polarj.backup.repository.KnownStores;
 import io.polarj.backup.repository.Manifest;
 import io.polarj.backup.repository.Region;
 import io.polarj.backup.repository.Repository;
+import io.polarj.backup.restore.ColdRestore;
+import io.polarj.backup.restore.RestorePlan;
+import io.polarj.backup.restore.RestoredFiles;
 import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.page.PageLayout;
@@ -26,6 +32,7 @@ import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.disk.Directories;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +57,7 @@ class ChangedExtentsTest {
   private String target;
   @AutoClose private LocalCluster cluster;
   private byte version;
+  private long lastClusterId = 1;
 
   @BeforeEach
   void create(@TempDir(factory = Mounts.InMemory.class) Path root) throws IOException {
@@ -138,7 +146,7 @@ class ChangedExtentsTest {
   }
 
   @Test
-  void everythingIsReadAfterAGapDamagedRedoOrARestart() throws IOException {
+  void everythingIsReadAfterAGapOrDamagedRedo() throws IOException {
     Repository repository = mounts.repository(target);
     backUp();
     archiveMoreThanTheVolumeKeeps();
@@ -148,9 +156,174 @@ class ChangedExtentsTest {
     archiveMoreThanTheVolumeKeeps();
     repository.store().put(Segment.list(repository).getLast().key(), new byte[100]);
     assertThat(backUp()).contains("reading all pages", "damaged");
+  }
 
+  @Test
+  void aVolumeThatHasLostWritesIsTrustedOnlyWithinOneStart() throws IOException {
+    BackupWriter.Options options =
+        new BackupWriter.Options(0, false, false, false, false).withLostWrites(true);
+    backUp();
     cluster.restart(Optional.of(target));
-    assertThat(backUp()).contains("reading all pages", "another start");
+    cluster.backUp(target, options);
+    assertThat(cluster.backupOutput.toString()).contains("reading all pages", "lost writes");
+    cluster.backUp(target, options);
+    assertThat(cluster.backupOutput.toString()).contains("unchanged");
+  }
+
+  @Test
+  void theReadsAfterARestartOrAPromotionDoNotGrowWithTheTable() throws IOException {
+    for (int rows : new int[] {ROWS, 4 * ROWS}) {
+      write(ROWS, rows - ROWS);
+      cluster.checkpoint();
+      cluster.archive();
+      long dataBytes = cluster.backUp(target, false).dataBytes();
+      for (boolean promotion : new boolean[] {false, true}) {
+        write(700, 1);
+        if (promotion) {
+          promote(false);
+        } else {
+          cluster.restart(Optional.of(target));
+        }
+        write(701, 1);
+        archiveAndCheckpoint();
+        backUp();
+        assertThat(cluster.tableBytesRead.get())
+            .as("of %d bytes", dataBytes)
+            .isEqualTo((long) Extent.PAGES * PageLayout.PAGE_BYTES);
+      }
+    }
+  }
+
+  /** The other history passes the backup's LSN, and has changed other extents. */
+  @Test
+  void everythingIsReadIfThePreviousBackupIsFromAnotherHistory() throws IOException {
+    promote(true);
+    archiveMoreThanTheVolumeKeeps();
+    assertThat(backUp()).contains("reading all pages", "history");
+    assertThat(backUp()).contains("unchanged");
+  }
+
+  @Test
+  void everyBackupOfAGeneratedHistoryRestoresToItsSource() throws IOException {
+    long seed = Long.getLong("polarj.seed", System.nanoTime());
+    Random random = new Random(seed);
+    List<Manifest> backups = new ArrayList<>(List.of(cluster.backUp(target, false)));
+    try {
+      for (int round = 0; round < Integer.getInteger("polarj.backup.rounds", 6); round++) {
+        boolean followable = true;
+        for (int step = random.nextInt(2, 7); step > 0; step--) {
+          write(random.nextInt(ROWS + 200), random.nextInt(1, 60));
+          followable &= disturb(random, backups);
+        }
+        backups.add(cluster.backUp(target, false));
+        if (followable) {
+          assertThat(cluster.backupOutput.toString()).contains("unchanged");
+        }
+        try (LocalCluster restored = restore(backups.getLast(), Optional.empty())) {
+          assertThat(rows(restored)).isEqualTo(rows(cluster));
+        }
+      }
+    } catch (AssertionError | IOException | RuntimeException e) {
+      throw new AssertionError("-Dpolarj.seed=" + seed, e);
+    }
+  }
+
+  /** Returns false if the next backup may have to read every page. */
+  private boolean disturb(Random random, List<Manifest> backups) throws IOException {
+    switch (random.nextInt(16)) {
+      case 0, 1, 2, 3 -> archiveAndCheckpoint();
+      case 4 -> cluster.checkpoint();
+      case 5, 6, 7 -> cluster.restart(Optional.of(target));
+      case 8 -> {
+        cluster.archive();
+        cluster.engine().close();
+        cluster.restart(Optional.of(target));
+      }
+      case 9, 10 -> promote(false);
+      case 11 -> {
+        promote(true);
+        return false;
+      }
+      case 12 -> {
+        archiveAndCheckpoint();
+        Repository repository = mounts.repository(target);
+        List<Segment> segments = Segment.list(repository);
+        repository
+            .store()
+            .delete(
+                segments
+                    .get(segments.size() - 1 - random.nextInt(Math.min(3, segments.size())))
+                    .key());
+        return false;
+      }
+      case 13 -> {
+        cluster.close();
+        cluster = restore(backups.get(random.nextInt(backups.size())), Optional.of(target));
+        return false;
+      }
+      default ->
+          cluster.run((tables, engine) ->
+              tables.rows().containsKey("u")
+                  ? tables.drop(engine, "u")
+                  : tables.create(engine, "u").insert(engine, "u", List.of(1L)));
+    }
+    return true;
+  }
+
+  /** With {@code behind}, the standby lacks a write that the newest backup has. */
+  private void promote(boolean behind) throws IOException {
+    LocalCluster standby = cluster.createStandby(++lastClusterId);
+    write(701, 1);
+    cluster.archive();
+    cluster.shipTo(standby);
+    if (behind) {
+      write(1200, 5);
+      archiveAndCheckpoint();
+      backUp();
+    }
+    cluster.close();
+    cluster = standby;
+    cluster.restart(Optional.of(target));
+  }
+
+  private LocalCluster restore(Manifest backup, Optional<String> archive) throws IOException {
+    Path data = Files.createTempDirectory(mounts.root, "restored");
+    RestoredFiles files = new RestoredFiles(data);
+    files.prepareDirect(
+        RestorePlan.of(new Inventory(mounts.repository(target)), backup.id()),
+        new ColdRestore.Options(mounts.access(), Optional.empty(), false),
+        _ -> {});
+    files.finish();
+    SnapshotVolume volume = new SnapshotVolume(mounts.root);
+    LocalCluster.load(mounts, files, volume.files());
+    LocalCluster restored = LocalCluster.of(mounts, ++lastClusterId, volume, archive);
+    if (restored.engine().catalog().table("s", "u") != null) {
+      restored.tables = new ModelTables(Map.of("u", List.of(1L)));
+    }
+    return restored;
+  }
+
+  /** The key and a hash of each row of each table. */
+  private static List<String> rows(LocalCluster source) {
+    List<String> rows = new ArrayList<>();
+    Transaction transaction = source.engine().begin(IsolationLevel.REPEATABLE_READ, true);
+    for (TableDef def : source.engine().catalog().tables("s")) {
+      Table table = source.engine().openTable(transaction, "s", def.name());
+      try (RowCursor cursor =
+          table.scan(transaction, def.primary(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
+        for (Row row; (row = cursor.next()) != null; ) {
+          rows.add(
+              def.name() + row.getLong(0) + " " + Arrays.deepHashCode(new Object[] {row.get(1)}));
+        }
+      }
+    }
+    transaction.rollback();
+    return rows;
+  }
+
+  private void archiveAndCheckpoint() throws IOException {
+    cluster.archive();
+    cluster.checkpoint();
   }
 
   @Test
@@ -174,8 +347,7 @@ class ChangedExtentsTest {
 
   private void archiveMoreThanTheVolumeKeeps() throws IOException {
     write(0, 400);
-    cluster.archive();
-    cluster.checkpoint();
+    archiveAndCheckpoint();
   }
 
   /** Returns the output. */

@@ -83,8 +83,13 @@ public record TimelineHead(
   }
 
   public TimelineHead advance(long lsn) {
+    return advance(timelines, lsn);
+  }
+
+  /** Advances along a history that this head {@linkplain #belongsTo belongs to}. */
+  public TimelineHead advance(Timelines history, long lsn) {
     return new TimelineHead(
-        timelines, redoFormat, startLsn, Math.max(endLsn, lsn), startMillis, endMillis, clock);
+        history, redoFormat, startLsn, Math.max(endLsn, lsn), startMillis, endMillis, clock);
   }
 
   TimelineHead at(long millis, List<ClockPeriod> history) {

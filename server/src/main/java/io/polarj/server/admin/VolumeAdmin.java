@@ -12,6 +12,7 @@ import io.polarj.polarctrl.view.SnapshotView;
 import io.polarj.polarctrl.view.VolumeView;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
+import io.polarj.storage.protocol.GroupTerm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,12 +90,21 @@ public final class VolumeAdmin implements AutoCloseable {
 
   /** Whether every chunk has a leader, and all its replicas have caught up. */
   public boolean fullyReplicated() {
-    JsonNode chunks = ctrl.get("/v1/chunks?volume=" + database);
-    return Stream.of(CtlClient.JSON.convertValue(chunks, ChunkView[].class))
+    return chunks()
         .allMatch(chunk ->
             chunk.state() == ChunkState.HEALTHY
                 && chunk.leader() != 0
                 && chunk.replicas().stream().allMatch(ReplicaView::caughtUp));
+  }
+
+  /** Whether a chunk has ever continued with an accepted loss, or has no leader to report that. */
+  public boolean mayHaveLostWrites() {
+    return chunks().anyMatch(chunk -> chunk.leader() == 0 || GroupTerm.losses(chunk.term()) > 0);
+  }
+
+  private Stream<ChunkView> chunks() {
+    JsonNode chunks = ctrl.get("/v1/chunks?volume=" + database);
+    return Stream.of(CtlClient.JSON.convertValue(chunks, ChunkView[].class));
   }
 
   /** A snapshot that was begun without a majority could not be deleted again. */

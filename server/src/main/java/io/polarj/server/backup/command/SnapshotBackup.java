@@ -69,7 +69,8 @@ public final class SnapshotBackup {
           Optional<ColdMember> cold =
               Optional.ofNullable(coldStore)
                   .map(store -> new ColdMember(store, cluster.asColdUser(data), known));
-          return new BackupWriter(repository, database.storage(), known, cold, options, output)
+          BackupWriter.Options checked = options.withLostWrites(admin.mayHaveLostWrites());
+          return new BackupWriter(repository, database.storage(), known, cold, checked, output)
               .write(millis, SourceSettings.of(settings, snapshot.sizeBytes()));
         } catch (PfsException e) {
           if (e.errno() == Errno.ENOENT) { // The snapshot was gone before it could be mounted.
