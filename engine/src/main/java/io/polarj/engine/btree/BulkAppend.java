@@ -4,6 +4,7 @@ import io.polarj.engine.btree.TreeSearch.Step;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -21,6 +22,10 @@ final class BulkAppend {
   private final TreeSearch search;
   private final OverflowChain chains;
   private final int maxLeafBytes;
+
+  /** The references in the leaf that is written next. */
+  private final List<byte[]> detachedChains = new ArrayList<>();
+
   private byte[] lastWritten;
   private byte[] last;
 
@@ -67,6 +72,9 @@ final class BulkAppend {
         first = key;
       }
       image.append(key, value, isLong);
+      if (isLong) {
+        detachedChains.add(value);
+      }
       last = key;
       records++;
     }
@@ -95,6 +103,8 @@ final class BulkAppend {
           byte[] separator = Arrays.copyOf(first, Arrays.mismatch(lastWritten, first) + 1);
           new TreeSplit(tree).append(mtr, path, image, separator);
         }
+        detachedChains.forEach(reference -> chains.attach(mtr, reference));
+        detachedChains.clear();
         mtr.commit();
       } catch (EngineException.NoSpace e) {
         // The tree is unchanged, and the allocated pages have been freed.

@@ -1,5 +1,6 @@
 package io.polarj.engine.btree;
 
+import static io.polarj.engine.mtr.PageChain.PAGES_PER_MTR;
 import static io.polarj.engine.page.PageLayout.BODY;
 import static io.polarj.engine.page.PageLayout.NEXT;
 import static io.polarj.engine.page.PageLayout.NO_PAGE;
@@ -12,6 +13,7 @@ import io.polarj.engine.api.LongReads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.PageChain;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageType;
@@ -29,8 +31,8 @@ import java.util.function.IntConsumer;
  * its type header.
  *
  * <p>A chain is written before its record, last page first and in separate mini-transactions. It is
- * freed after its record is gone. A crash in between leaks pages but never yields a wrong value. A
- * chain is read under the leaf's latch. A change within the first page replaces only that page.
+ * freed after its record is gone. In between it is detached ({@link PageChain}). A chain is read
+ * under the leaf's latch. A change within the first page replaces only that page.
  */
 final class OverflowChain {
   static final int REFERENCE_BYTES = 12;
@@ -38,7 +40,6 @@ final class OverflowChain {
   static final int MAX_VALUE = 64 << 20;
   private static final int LENGTH = TYPE_HEADER + 8;
   private static final int POSITION = TYPE_HEADER + 12;
-  private static final int PAGES_PER_MTR = 16;
 
   /** Shorter values log no more than a page split. TRUNCATE must be able to store its table. */
   private static final int MAX_UNTHROTTLED_PAGES = 4;
@@ -49,7 +50,10 @@ final class OverflowChain {
     this.tree = tree;
   }
 
-  /** Writes the value and returns its reference. If this throws, the pages have been freed. */
+  /**
+   * Writes the value to a detached chain and returns its reference. If this throws, the pages have
+   * been freed.
+   */
   byte[] write(byte[] value) {
     int pages = (value.length + PAGE_DATA - 1) / PAGE_DATA;
     int next = NO_PAGE;
@@ -62,9 +66,7 @@ final class OverflowChain {
                 : writeLargePart(value, from, end, next);
       }
     } catch (RuntimeException e) {
-      if (next != NO_PAGE) {
-        freeFrom(next);
-      }
+      freeFrom(next);
       throw e;
     }
     return reference(value, next);
@@ -100,6 +102,7 @@ final class OverflowChain {
     mtr.release(old);
     PageRef page = mtr.allocate(tree.spaceId(), PageType.OVERFLOW);
     fill(mtr, page, value, 0, next);
+    mtr.detach(tree.page(first(reference)));
     return reference(value, PageId.pageNo(page.pageId()));
   }
 
@@ -134,6 +137,7 @@ final class OverflowChain {
         int following = i + 1 == to ? next : PageId.pageNo(pages.get(i + 1 - from).pageId());
         fill(mtr, pages.get(i - from), value, i, following);
       }
+      PageChain.prepend(mtr, tree.page(first), next);
       mtr.commit();
       return first;
     } finally {
@@ -210,27 +214,22 @@ final class OverflowChain {
     }
   }
 
-  /** Frees a chain that no record refers to any more. */
+  /** The mini-transaction has stored the reference in a record. */
+  void attach(Mtr mtr, byte[] reference) {
+    mtr.attach(tree.page(first(reference)));
+  }
+
+  /** The mini-transaction has removed the reference from its record. */
+  void detach(Mtr mtr, byte[] reference) {
+    mtr.detachChain(tree.page(first(reference)));
+  }
+
+  /** Frees a detached chain. */
   void free(byte[] reference) {
     freeFrom(first(reference));
   }
 
   private void freeFrom(int first) {
-    int pageNo = first;
-    while (pageNo != NO_PAGE) {
-      try (Mtr mtr = tree.mtrs().begin()) {
-        List<PageRef> pages = new ArrayList<>();
-        // Latch all pages before the tablespace header.
-        for (int i = 0; i < PAGES_PER_MTR && pageNo != NO_PAGE; i++) {
-          PageRef page = mtr.fix(tree.page(pageNo), Latch.EXCLUSIVE);
-          pages.add(page);
-          pageNo = page.getInt(NEXT);
-        }
-        for (PageRef page : pages) {
-          mtr.free(page);
-        }
-        mtr.commit();
-      }
-    }
+    PageChain.free(tree.mtrs()::begin, tree.spaceId(), first);
   }
 }

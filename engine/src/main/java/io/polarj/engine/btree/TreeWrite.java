@@ -130,6 +130,9 @@ final class TreeWrite {
   private void finish(Mtr mtr, Result result) {
     boolean effective = result == Result.DONE && changed;
     if (effective) {
+      if (replacedChain != null) {
+        chains.detach(mtr, replacedChain);
+      }
       modifier.afterChange(mtr);
     }
     long lsn = mtr.commit();
@@ -171,6 +174,7 @@ final class TreeWrite {
     if (result == Result.DONE) {
       replacedChain = wasLong ? stored : null;
       if (isLong) {
+        chains.attach(mtr, chain);
         chain = null;
       }
       // An emptied value is a memtable's tombstone, which is unlikely to grow again.

@@ -173,6 +173,10 @@ public final class EngineCheck {
   private SpaceMap space(int spaceId, PageSet used, List<String> found) {
     SpaceMap map = SpaceMap.read(kernel, spaceId);
     OptionalLong unallocated = used.stream().filter(pageId -> !map.isAllocated(pageId)).findFirst();
+    map.detached().stream()
+        .filter(pageId -> used.contains(pageId) || !map.isAllocated(pageId))
+        .forEach(
+            pageId -> found.add(StoredPageCheck.name(pageId) + " is wrongly listed as detached"));
     long lost = map.unreachable(used);
     if (unallocated.isPresent()) {
       found.add(StoredPageCheck.name(unallocated.getAsLong()) + " is in use and free");

@@ -109,8 +109,7 @@ public final class EngineDiagnostics {
    * may change meanwhile.
    */
   public Map<String, Integer> unreachablePages() {
-    components.maintenance.reclaimer.await();
-    components.maintenance.freeQueue.drain();
+    components.maintenance.reclaimAll(components.catalog.view());
     EngineCheck check = newCheck();
     run(check, Progress.silent());
     return check.unreachablePages();

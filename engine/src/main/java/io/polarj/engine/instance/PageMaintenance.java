@@ -32,7 +32,7 @@ final class PageMaintenance {
     freeQueue = new FreeQueue(kernel);
     undoShrinker = kernel.spaceMaintenance().newUndoShrinker(kernel);
     changeBufferRoot = DatabaseHeader.CHANGE_BUFFER_ROOT.read(kernel);
-    reclaimer = new PageReclaimer(kernel);
+    reclaimer = new PageReclaimer(kernel, freeQueue);
     changeBuffer = new ChangeBuffer(kernel, config.changeBufferBytes());
   }
 
@@ -43,11 +43,22 @@ final class PageMaintenance {
     roots.put(Tablespaces.DICTIONARY, List.of(SystemPages.DICTIONARY_ROOT, changeBufferRoot));
     roots.put(Tablespaces.UNDO, List.of(SystemPages.UNDO_DIRECTORY));
     for (StoredTable table : catalog.byId().values()) {
-      roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
+      if (reclaimer.searches(table.spaceId())) {
+        roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
+      }
     }
     reclaimer.start(roots);
     freeQueue.start();
     changeBuffer.start(rowLocks::hasLocks);
+  }
+
+  /** Returns when all leaked and queued pages are free, also those of idle tablespaces. */
+  void reclaimAll(CatalogView catalog) {
+    reclaimer.await();
+    List.of(Tablespaces.DICTIONARY, Tablespaces.UNDO)
+        .forEach(kernel.spaces()::inheritDetachedPages);
+    catalog.byId().values().forEach(table -> kernel.spaces().inheritDetachedPages(table.spaceId()));
+    freeQueue.drain();
   }
 
   /** Purge must be paused. */

@@ -11,6 +11,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.KeyVersions;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.engine.space.TraceList;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableContents;
@@ -35,6 +36,9 @@ final class PreparedChange {
   private StoredTable result;
   private boolean servesOpenSnapshots;
 
+  /** Held while the table's file has trees that the dictionary does not list. */
+  private TraceList.Hold unlistedTrees = TraceList.Hold.NONE;
+
   PreparedChange(
       PrimaryDdl ddl, Kernel kernel, TableRegistry tables, TableChange change, StoredTable old) {
     this.ddl = ddl;
@@ -55,7 +59,11 @@ final class PreparedChange {
 
   /** Whether the change reads rows or drops indexes, which requires recovery to be complete. */
   boolean touchesData() {
-    return copies() || setsCounter() || !indexIds(change.definition()).equals(indexIds(old.def()));
+    return copies() || setsCounter() || changesIndexes();
+  }
+
+  private boolean changesIndexes() {
+    return !indexIds(change.definition()).equals(indexIds(old.def()));
   }
 
   private static List<Long> indexIds(TableDef table) {
@@ -89,6 +97,9 @@ final class PreparedChange {
       throw new IllegalArgumentException("changing the storage needs a conversion");
     }
     RowLayout layout = layout(def);
+    if (changesIndexes()) {
+      unlistedTrees = kernel.spaces().traceList().hold(old.spaceId());
+    }
     List<IndexDef> indexes = new ArrayList<>();
     List<StoredIndex> roots = new ArrayList<>();
     for (IndexDef index : def.indexes()) {
@@ -142,6 +153,7 @@ final class PreparedChange {
   /** Releases whatever {@link #create} has created, even if it failed. */
   void abandon() {
     newIndexes.forEach(this::free);
+    unlistedTrees.release();
     if (copies() && result != null) {
       tables.discard(result.id());
       kernel.spaces().drop(result.spaceId());
@@ -209,6 +221,7 @@ final class PreparedChange {
         });
       }
     }
+    statement.afterRelease(unlistedTrees::release);
   }
 
   private boolean setsCounter() {

@@ -9,6 +9,7 @@ import io.polarj.engine.kernel.KernelFormat;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.recovery.CheckpointFile;
+import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.engine.trx.UndoLog;
 import io.polarj.engine.trx.UndoSegments;
@@ -149,6 +150,9 @@ public final class StoredDatabase {
       kernel.spaces().create(Tablespaces.DICTIONARY);
       try (Mtr mtr = kernel.begin()) {
         BTree.create(mtr, Tablespaces.DICTIONARY, Dictionary.INDEX_ID);
+        if (level.atLeast(FormatLevel.V0_7)) {
+          DatabaseHeader.TRACE_FROM.write(mtr, DatabaseHeader.NO_TABLESPACE);
+        }
         mtr.commit();
       }
       Dictionary dictionary =

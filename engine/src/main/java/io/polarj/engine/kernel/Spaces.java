@@ -14,7 +14,9 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import io.polarj.engine.redo.LogWriter;
+import io.polarj.engine.space.DetachedPages;
 import io.polarj.engine.space.SpaceAllocator;
+import io.polarj.engine.space.TraceList;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -128,6 +130,20 @@ public final class Spaces {
   public void reclaim(long pageId) {
     throttle.awaitCheckpoint();
     allocator.reclaim(pageId);
+  }
+
+  public TraceList traceList() {
+    return allocator.traceList();
+  }
+
+  /** See {@link SpaceAllocator#listDetachedPages}. */
+  public void listDetachedPages(long recoveredLsn, DetachedPages.Heir heir) {
+    allocator.listDetachedPages(recoveredLsn, heir);
+  }
+
+  /** See {@link SpaceAllocator#inheritDetachedPages}. */
+  public void inheritDetachedPages(int spaceId) {
+    unlessDropped(spaceId, () -> allocator.inheritDetachedPages(spaceId));
   }
 
   private long logRecord(LogicalType type, int spaceId) {

@@ -34,6 +34,21 @@ public record ImageMtr(LongFunction<MemorySegment> images) implements Mtr {
   }
 
   @Override
+  public void detach(long pageId) {
+    throw readOnly();
+  }
+
+  @Override
+  public void detachChain(long firstPageId) {
+    throw readOnly();
+  }
+
+  @Override
+  public void attach(long pageId) {
+    throw readOnly();
+  }
+
+  @Override
   public void putByte(PageRef page, int offset, int value) {
     throw readOnly();
   }

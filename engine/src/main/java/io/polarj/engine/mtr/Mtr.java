@@ -37,11 +37,27 @@ public interface Mtr extends AutoCloseable {
   /** Releases an unchanged page before the commit. */
   void release(PageRef page);
 
-  /** Allocates a page, which is zeroed apart from its header and latched exclusively. */
+  /**
+   * Allocates a page, which is zeroed apart from its header and latched exclusively. A crash leaks
+   * it unless this mini-transaction refers to it or detaches it, or its tablespace is held in the
+   * {@code TraceList}.
+   */
   PageRef allocate(int spaceId, PageType type);
 
   /** Frees an exclusively latched page. It must not be read afterwards. */
   void free(PageRef page);
+
+  /**
+   * Records that nothing refers to the page after this commit. It is freed after a restart, unless
+   * a later mini-transaction has freed or {@linkplain #attach attached} it.
+   */
+  void detach(long pageId);
+
+  /** Like {@link #detach}, for a whole {@link PageChain}. */
+  void detachChain(long firstPageId);
+
+  /** Must be part of the mini-transaction that stores a reference to a detached page or chain. */
+  void attach(long pageId);
 
   // These methods change an exclusively latched page. Offsets below PageLayout.PREVIOUS (checksum,
   // magic, LSN and ids) are refused.

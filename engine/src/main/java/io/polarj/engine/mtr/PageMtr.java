@@ -28,9 +28,9 @@ import java.util.function.LongConsumer;
  *   <li>Release the latches. No thread has seen a changed page with its old LSN.
  * </ol>
  *
- * <p>Pages are allocated and freed in separate mini-transactions ({@link PageAllocator}), so that
- * no thread holds a tablespace header while it waits for other latches. A crash in between leaks
- * the page until it is reclaimed.
+ * <p>No thread holds a tablespace header while it waits for other latches. A separate
+ * mini-transaction therefore allocates a page, and detaches it. The commit latches the header last,
+ * to attach the new pages and to link the freed ones into the free list ({@link PageMove}).
  */
 public final class PageMtr implements Mtr {
   private static final int SECTION_HEADER_BYTES = 16;
@@ -42,7 +42,7 @@ public final class PageMtr implements Mtr {
   private final PageHooks hooks;
   private final List<FixedPage> pages = new ArrayList<>(6);
   private OpBuffer sections;
-  private List<FixedPage> freed;
+  private List<PageMove> moves;
   private boolean ended;
 
   /** Whether this changes a shadow page and is never committed. */
@@ -170,7 +170,9 @@ public final class PageMtr implements Mtr {
   @Override
   public PageRef allocate(int spaceId, PageType type) {
     requireWritable();
-    return initialize(allocator.allocate(spaceId), type);
+    PageRef page = initialize(allocator.allocate(spaceId), type);
+    attach(page.pageId());
+    return page;
   }
 
   /** Initializes a page regardless of its previous content. For the allocator and page 0. */
@@ -188,12 +190,31 @@ public final class PageMtr implements Mtr {
 
   @Override
   public void free(PageRef page) {
-    FixedPage fixed = (FixedPage) page;
-    setType(fixed, PageType.FREE);
-    if (freed == null) {
-      freed = new ArrayList<>(1);
+    setType(page, PageType.FREE);
+    addMove(page.pageId(), PageMove.Kind.FREED);
+  }
+
+  @Override
+  public void detach(long pageId) {
+    addMove(pageId, PageMove.Kind.DETACHED);
+  }
+
+  @Override
+  public void detachChain(long firstPageId) {
+    addMove(firstPageId, PageMove.Kind.DETACHED_CHAIN);
+  }
+
+  @Override
+  public void attach(long pageId) {
+    addMove(pageId, PageMove.Kind.ATTACHED);
+  }
+
+  private void addMove(long pageId, PageMove.Kind kind) {
+    requireWritable();
+    if (moves == null) {
+      moves = new ArrayList<>(2);
     }
-    freed.add(fixed);
+    moves.add(new PageMove(pageId, kind));
   }
 
   private OpBuffer change(PageRef page, int offset, int length) {
@@ -322,7 +343,9 @@ public final class PageMtr implements Mtr {
       throw new IllegalStateException("the mini-transaction has already ended");
     }
     long endLsn = 0;
+    EngineException unreadableHeader;
     try {
+      unreadableHeader = moves == null ? null : applyMoves();
       OpBuffer group = log == null ? null : assemble();
       if (group != null) {
         endLsn = write(group, order, reserved);
@@ -332,12 +355,27 @@ public final class PageMtr implements Mtr {
       throw e;
     }
     end();
-    if (freed != null) {
-      for (FixedPage page : freed) {
-        allocator.free(page.pageId);
-      }
+    if (unreadableHeader != null) {
+      throw unreadableHeader;
     }
     return endLsn;
+  }
+
+  /**
+   * Returns the error if a header cannot be read and the group is valid without it. That only leaks
+   * pages, whereas a page in use that stayed detached would be freed.
+   */
+  private EngineException applyMoves() {
+    try {
+      allocator.latchHeaders(this, moves);
+    } catch (EngineException e) {
+      if (moves.stream().anyMatch(move -> move.kind() == PageMove.Kind.ATTACHED)) {
+        throw e;
+      }
+      return e;
+    }
+    allocator.apply(this, moves);
+    return null;
   }
 
   @Override
@@ -345,7 +383,7 @@ public final class PageMtr implements Mtr {
     if (ended) {
       return;
     }
-    boolean changed = sections != null;
+    boolean changed = sections != null || moves != null;
     for (FixedPage page : pages) {
       changed |= page.changed();
     }

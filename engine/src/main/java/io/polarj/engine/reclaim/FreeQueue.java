@@ -5,17 +5,19 @@ import io.polarj.engine.background.PagePace;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.space.TraceList;
 import io.polarj.platform.clock.SystemClock;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the pages of dropped and abandoned indexes, and those that LSM trees have replaced. A paced
- * background thread takes over large indexes, and work that has run out of space for its redo. The
- * queue is not durable: after a stop or a crash, {@link PageReclaimer} finds the remaining pages.
- * Thread-safe.
+ * Frees the pages of dropped and abandoned indexes, those that LSM trees have replaced, and those
+ * that an earlier start has left detached. A paced background thread takes over large indexes, and
+ * work that has run out of space for its redo. The queue is not durable, so it holds its
+ * tablespaces in the {@link TraceList}. Thread-safe.
  */
 public final class FreeQueue {
   private static final Logger LOG = LoggerFactory.getLogger(FreeQueue.class);
@@ -23,8 +25,11 @@ public final class FreeQueue {
   private static final int FOREGROUND_PAGES = 512;
   private static final long IDLE_NANOS = 1_000_000_000L;
 
+  private record Job(UnusedPages pages, TraceList.Hold hold) {}
+
   private final Kernel kernel;
-  private final Queue<UnusedPages> queue = new ConcurrentLinkedQueue<>();
+  private final Queue<Job> queue = new ConcurrentLinkedQueue<>();
+  private final LongAdder reclaimed = new LongAdder();
   private final BackgroundThread thread;
   private volatile boolean leaked;
 
@@ -65,20 +70,34 @@ public final class FreeQueue {
       LOG.debug("freeing pages continues in the background when there is space", e);
     } finally {
       if (!pages.isEmpty()) {
-        queue.add(pages);
-        thread.wake();
+        add(pages, kernel.spaces().traceList().hold(pages.spaceId()));
       }
+    }
+  }
+
+  /** A {@code DetachedPages.Heir}. It does not block. */
+  void inherit(int spaceId, int[] pageNos, int[] chainPageNos) {
+    add(UnusedPages.ofDetached(spaceId, pageNos, false), TraceList.Hold.NONE);
+    add(UnusedPages.ofDetached(spaceId, chainPageNos, true), TraceList.Hold.NONE);
+  }
+
+  private void add(UnusedPages pages, TraceList.Hold hold) {
+    if (!pages.isEmpty()) {
+      queue.add(new Job(pages, hold));
+      thread.wake();
     }
   }
 
   /** Returns false if there is no work, or no space for it. */
   private synchronized boolean freeQueuedBatch() {
-    UnusedPages next = queue.peek();
+    Job next = queue.peek();
     if (next == null || kernel.throttle().refusesNewWork() || kernel.redo().closing()) {
       return false;
     }
-    if (!kernel.spaces().unlessDropped(next.spaceId(), () -> freeBatch(next)) || next.isEmpty()) {
-      queue.remove();
+    UnusedPages pages = next.pages;
+    if (!kernel.spaces().unlessDropped(pages.spaceId(), () -> freeBatch(pages))
+        || pages.isEmpty()) {
+      queue.remove().hold.release();
     }
     return true;
   }
@@ -92,9 +111,11 @@ public final class FreeQueue {
 
   private void freePage(UnusedPages pages, long pageId) {
     try {
-      pages.free(kernel, pageId);
+      int count = pages.free(kernel, pageId);
+      reclaimed.add(pages.isDetached() ? count : 0);
     } catch (EngineException.Corruption e) {
       leaked = true;
+      kernel.spaces().traceList().hold(pages.spaceId());
       pages.remove(pageId);
       LOG.warn(
           "page {} is not freed: {}; the next start reclaims all unused pages",
@@ -109,6 +130,11 @@ public final class FreeQueue {
     while (more) {
       more = freeQueuedBatch();
     }
+  }
+
+  /** The number of freed pages that earlier starts had left detached. */
+  long reclaimedPages() {
+    return reclaimed.sum();
   }
 
   /** The number of structures whose pages the background thread has yet to free. */

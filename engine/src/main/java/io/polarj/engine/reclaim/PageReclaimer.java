@@ -1,5 +1,7 @@
 package io.polarj.engine.reclaim;
 
+import static io.polarj.engine.space.DatabaseHeader.NO_TABLESPACE;
+
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.PagePace;
 import io.polarj.engine.buffer.Tablespaces;
@@ -10,6 +12,8 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.space.DatabaseHeader;
+import io.polarj.engine.space.TraceList;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.SystemClock;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -17,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -24,9 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees leaked pages in the background, one tablespace at a time, after every start that does not
- * follow a clean shutdown. It is paced and blocks no other work. A pass that is interrupted, or
- * meets a damaged page, is repeated by the next start.
+ * Searches tablespaces for leaked pages and frees them, one tablespace at a time. It is paced, runs
+ * in the background and blocks no other work.
+ *
+ * <p>A primary that starts at format level 0.7 records its leaks, so the next start searches only
+ * the {@link TraceList}. After any other primary, it searches all tablespaces unless the shutdown
+ * was clean. From level 0.7, an interrupted search continues with the unfinished tablespaces. One
+ * with a damaged page is searched again by the next start.
  */
 public final class PageReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(PageReclaimer.class);
@@ -40,31 +49,60 @@ public final class PageReclaimer {
   private final Queue<Integer> remaining = new ArrayDeque<>();
   private final PagePace pace = new PagePace(SystemClock.INSTANCE);
   private final BackgroundThread thread;
+  private final FreeQueue freeQueue;
+
+  /** Whether this primary records its leaks. */
+  private final boolean records;
+
+  /** The tablespaces from this id on are searched, and so are the listed ones. */
+  private final int firstSpaceId;
+
+  private final Map<Integer, TraceList.Hold> listed;
   private volatile boolean noLeaks;
   private boolean damaged;
 
   /** Must be created before the kernel has changed any page. */
-  public PageReclaimer(Kernel kernel) {
+  public PageReclaimer(Kernel kernel, FreeQueue freeQueue) {
     this.kernel = kernel;
+    this.freeQueue = freeQueue;
     thread = kernel.threads().retrying("page-reclaim", this::reclaimNext);
-    noLeaks = DatabaseHeader.NO_LEAKS.read(kernel) == 1;
-    if (noLeaks) {
-      storeNoLeaks(0);
-    } else {
+    records = kernel.formatLevel().atLeast(FormatLevel.V0_7);
+    listed = records ? kernel.spaces().traceList().open() : Map.of();
+    boolean clean = DatabaseHeader.NO_LEAKS.read(kernel) == 1;
+    int stored = DatabaseHeader.TRACE_FROM.read(kernel);
+    firstSpaceId = clean ? NO_TABLESPACE : listed.containsKey(TraceList.ALL) ? 0 : stored;
+    noLeaks = firstSpaceId == NO_TABLESPACE && listed.isEmpty();
+    if (!noLeaks) {
       kernel.hooks().beforeChange(this::beforeChange);
+    }
+    if (records) {
+      kernel.spaces().listDetachedPages(kernel.redo().recoveredLsn(), freeQueue::inherit);
+      if (firstSpaceId != stored) {
+        store(DatabaseHeader.TRACE_FROM, firstSpaceId);
+      }
+    }
+    if (clean) {
+      store(DatabaseHeader.NO_LEAKS, 0);
     }
   }
 
-  private void storeNoLeaks(int value) {
+  private void store(DatabaseHeader field, int value) {
     try (Mtr mtr = kernel.nested().begin()) {
-      DatabaseHeader.NO_LEAKS.write(mtr, value);
+      field.write(mtr, value);
       mtr.commit();
     }
   }
 
+  /** Whether {@link #start} needs the roots of the tablespace. */
+  public boolean searches(int spaceId) {
+    return spaceId >= firstSpaceId || listed.containsKey(spaceId);
+  }
+
   private void beforeChange(PageRef page) {
     int spaceId = PageId.space(page.pageId());
-    if (PageTrace.unchanged(page, kernel.redo().recoveredLsn()) && !finished.contains(spaceId)) {
+    if (PageTrace.unchanged(page, kernel.redo().recoveredLsn())
+        && searches(spaceId)
+        && !finished.contains(spaceId)) {
       trace(spaceId).scan(page);
     }
   }
@@ -78,11 +116,21 @@ public final class PageReclaimer {
    * {@code roots} has, by tablespace, the root page of every structure that existed at the start.
    */
   public void start(Map<Integer, List<Integer>> roots) {
-    if (!noLeaks) {
-      roots.forEach((spaceId, pages) -> pages.forEach(trace(spaceId)::addRoot));
-      remaining.addAll(roots.keySet());
-      thread.start();
+    if (noLeaks) {
+      return;
     }
+    for (int spaceId : new TreeSet<>(roots.keySet())) {
+      if (searches(spaceId)) {
+        roots.get(spaceId).forEach(trace(spaceId)::addRoot);
+        remaining.add(spaceId);
+      }
+    }
+    listed.forEach((spaceId, hold) -> {
+      if (!roots.containsKey(spaceId)) {
+        hold.release(); // The tablespace is dropped, or TRACE_FROM has replaced the entry.
+      }
+    });
+    thread.start();
   }
 
   private long reclaimNext() {
@@ -97,6 +145,7 @@ public final class PageReclaimer {
       reclaim(spaceId, trace(spaceId));
     } catch (EngineException.Corruption e) {
       damaged = true;
+      kernel.spaces().traceList().hold(spaceId);
       LOG.warn(
           "leaked pages of {} are not reclaimed before the next start: {}",
           Tablespaces.path(spaceId),
@@ -104,7 +153,17 @@ public final class PageReclaimer {
     }
     finished.add(remaining.remove());
     traces.remove(spaceId);
+    if (records && !stopping()) {
+      storeProgress(spaceId);
+    }
     return 0;
+  }
+
+  private void storeProgress(int spaceId) {
+    if (spaceId >= firstSpaceId) {
+      store(DatabaseHeader.TRACE_FROM, remaining.isEmpty() ? NO_TABLESPACE : spaceId + 1);
+    }
+    listed.getOrDefault(spaceId, TraceList.Hold.NONE).release();
   }
 
   /** After an error, another call continues with the same trace. */
@@ -170,7 +229,7 @@ public final class PageReclaimer {
 
   /** The number of pages freed since the start. */
   public long reclaimedPages() {
-    return reclaimed.sum();
+    return reclaimed.sum() + freeQueue.reclaimedPages();
   }
 
   /** Returns when the pass has ended. */
@@ -186,8 +245,8 @@ public final class PageReclaimer {
 
   /** Call it last before a clean shutdown. If the pass was complete, the next start needs none. */
   public void recordCleanShutdown() {
-    if (noLeaks) {
-      storeNoLeaks(1);
+    if (noLeaks && !records) {
+      store(DatabaseHeader.NO_LEAKS, 1);
     }
   }
 }

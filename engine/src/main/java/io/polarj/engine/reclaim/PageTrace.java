@@ -8,8 +8,10 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
+import io.polarj.engine.space.DetachedPages;
 import io.polarj.engine.space.SpaceMap;
 import io.polarj.engine.trx.UndoReferences;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -74,6 +76,12 @@ final class PageTrace {
     synchronized (this) {
       if (type == PageType.SPACE_HEADER) {
         highWater = Integer.toUnsignedLong(SpaceMap.highWater(page));
+        // The free queue frees the detached pages and chains.
+        for (int pageNo : DetachedPages.pages(page)) {
+          reached.add(PageId.of(spaceId, pageNo));
+          scanned.add(PageId.of(spaceId, pageNo));
+        }
+        IntStream.of(DetachedPages.chains(page)).forEach(pageNo -> reach(pageNo, queued));
       }
       for (int pageNo : references) {
         reach(pageNo, leaves ? queuedLeaves : queued);

@@ -5,11 +5,13 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.PageChain;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -20,7 +22,9 @@ public final class UnusedPages {
   private enum Kind {
     DATA,
     NODES,
-    TREE
+    TREE,
+    DETACHED_PAGES,
+    DETACHED_CHAINS
   }
 
   private final Kind kind;
@@ -55,6 +59,20 @@ public final class UnusedPages {
     return tree;
   }
 
+  /** Entries of {@code DetachedPages}, which stay listed there until they are freed. */
+  static UnusedPages ofDetached(int spaceId, int[] pageNos, boolean chains) {
+    PageSet pages = PageSet.of(spaceId, IntStream.of(pageNos).boxed().toList());
+    return new UnusedPages(chains ? Kind.DETACHED_CHAINS : Kind.DETACHED_PAGES, spaceId, 0, pages);
+  }
+
+  boolean isDetached() {
+    return kind == Kind.DETACHED_PAGES || kind == Kind.DETACHED_CHAINS;
+  }
+
+  private boolean needsRead() {
+    return kind != Kind.DATA && kind != Kind.DETACHED_PAGES;
+  }
+
   int spaceId() {
     return spaceId;
   }
@@ -71,17 +89,21 @@ public final class UnusedPages {
                 from.previous(Long.MAX_VALUE), id -> id != PageId.NONE, id -> from.previous(id - 1))
             .limit(Math.clamp(kernel.pool().prefetchLimit(), 1, max))
             .toArray();
-    if (kind != Kind.DATA) {
+    if (needsRead()) {
       kernel.pool().loadAll(batch);
     }
     return batch;
   }
 
-  void free(Kernel kernel, long pageId) {
-    if (kind == Kind.DATA) {
+  /** Returns the number of freed pages, which may include those that follow in a chain. */
+  int free(Kernel kernel, long pageId) {
+    if (!needsRead()) {
       kernel.spaces().reclaim(pageId);
       remove(pageId);
-      return;
+      return 1;
+    }
+    if (kind == Kind.DETACHED_CHAINS) {
+      return freeStartOfChain(kernel, pageId);
     }
     try (Mtr mtr = kernel.begin()) {
       PageRef page = mtr.fix(pageId, Latch.EXCLUSIVE);
@@ -91,6 +113,19 @@ public final class UnusedPages {
       mtr.free(page);
       remove(pageId);
       mtr.commit();
+      return 1;
+    }
+  }
+
+  private int freeStartOfChain(Kernel kernel, long pageId) {
+    try (Mtr mtr = kernel.begin()) {
+      PageChain.Step step = PageChain.freeStart(mtr, pageId);
+      remove(pageId);
+      mtr.commit();
+      if (step.nextPageNo() != PageLayout.NO_PAGE) {
+        pages.add(PageId.of(spaceId, step.nextPageNo()));
+      }
+      return step.pages();
     }
   }
 

@@ -10,12 +10,22 @@ import io.polarj.platform.FormatLevel;
 
 /** The u32 fields that page 0 of the dictionary's tablespace holds for the whole database. */
 public enum DatabaseHeader {
-  /** 1 from a clean shutdown without leaked pages until the next start, and otherwise 0. */
+  /**
+   * 1 from a clean shutdown without leaked pages until the next start, and otherwise 0. A primary
+   * that started at format level 0.7 does not set it.
+   */
   NO_LEAKS(PageLayout.BODY + 16),
   /** The root page of the change buffer in this tablespace, or 0. */
   CHANGE_BUFFER_ROOT(PageLayout.BODY + 20),
   /** The code of the database's {@link FormatLevel}. */
-  FORMAT_LEVEL(PageLayout.BODY + 24);
+  FORMAT_LEVEL(PageLayout.BODY + 24),
+  /**
+   * The lowest id of a tablespace that may have leaks which neither {@link DetachedPages} nor the
+   * {@link TraceList} records, or {@link #NO_TABLESPACE}. It is 0 below format level 0.7.
+   */
+  TRACE_FROM(PageLayout.BODY + 28);
+
+  public static final int NO_TABLESPACE = Integer.MAX_VALUE;
 
   private final int offset;
 

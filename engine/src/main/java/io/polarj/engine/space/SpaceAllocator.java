@@ -6,20 +6,26 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageAllocator;
+import io.polarj.engine.mtr.PageMove;
 import io.polarj.engine.mtr.PageMtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
  * Page allocation. Page 0 of a tablespace is its header: the head of the list of free pages, which
  * are linked by their next-page field, their count, and the high-water mark, from which on pages
- * are unused. Every step is a mini-transaction of its own that holds at most the header and one
- * free page, so it may be called with other pages latched.
+ * are unused. The header's holder waits for no other page than a free one, so every step may be
+ * called with other pages latched. {@link DetachedPages} lists the pages that are on their way
+ * between the free list and a structure.
  *
  * <pre>
  * 64 u32 format (1)   68 u32 first free page   72 u32 free pages   76 u32 high-water mark
@@ -40,6 +46,9 @@ public final class SpaceAllocator implements PageAllocator {
   private final SizeLimits limits;
   private final Supplier<PageMtr> mtrs;
   private final WithheldPages withheld = new WithheldPages();
+  private final DetachedPages detached = new DetachedPages();
+  private final TraceList traceList;
+  private final Set<Integer> crowded = ConcurrentHashMap.newKeySet();
 
   public SpaceAllocator(
       Tablespaces tablespaces, SpaceReserve reserve, SizeLimits limits, Supplier<PageMtr> mtrs) {
@@ -47,6 +56,24 @@ public final class SpaceAllocator implements PageAllocator {
     this.reserve = reserve;
     this.tablespaces = tablespaces;
     this.mtrs = mtrs;
+    traceList = new TraceList(mtrs);
+  }
+
+  public TraceList traceList() {
+    return traceList;
+  }
+
+  /** Begins to list detached pages. It needs format level 0.7. */
+  public void listDetachedPages(long recoveredLsn, DetachedPages.Heir heir) {
+    detached.open(recoveredLsn, heir);
+  }
+
+  /** Passes on the detached pages of earlier starts now, instead of at the next allocation. */
+  public void inheritDetachedPages(int spaceId) {
+    try (PageMtr mtr = mtrs.get()) {
+      detached.inherit(mtr, header(mtr, spaceId, Latch.EXCLUSIVE));
+      mtr.commit();
+    }
   }
 
   /** Initializes the header of a new tablespace. Returns the end LSN. */
@@ -62,31 +89,40 @@ public final class SpaceAllocator implements PageAllocator {
 
   @Override
   public long allocate(int spaceId) {
-    long pageId = withheld.poll(spaceId);
-    return pageId != PageId.NONE ? pageId : allocateStored(spaceId);
-  }
-
-  private long allocateStored(int spaceId) {
+    long pageId;
+    boolean isCrowded;
     try (PageMtr mtr = mtrs.get()) {
       PageRef header = header(mtr, spaceId, Latch.EXCLUSIVE);
-      int head = header.getInt(FIRST_FREE);
-      if (head == PageLayout.NO_PAGE) {
-        int pageNo = header.getInt(HIGH_WATER);
-        limits.requireAllowed(tablespaces.of(spaceId), pageNo);
-        reserve.grow(tablespaces.of(spaceId), pageNo + 1);
-        mtr.putInt(header, HIGH_WATER, pageNo + 1);
-        mtr.commit();
-        return PageId.of(spaceId, pageNo);
+      pageId = withheld.poll(spaceId);
+      if (pageId == PageId.NONE) {
+        pageId = takeStored(mtr, header, spaceId);
       }
-      long pageId = PageId.of(spaceId, head);
-      int next = nextFree(mtr, pageId);
-      if (Math.abs(next - head) == 1 && next != PageLayout.NO_PAGE) {
-        loadRun(mtr, header, PageId.of(spaceId, next), next - head);
-      }
-      unlink(mtr, header, 1, next);
+      detached.add(mtr, header, pageId, false);
+      isCrowded = DetachedPages.isCrowded(header);
       mtr.commit();
-      return pageId;
     }
+    if (isCrowded && crowded.add(spaceId)) {
+      traceList.hold(spaceId);
+    }
+    return pageId;
+  }
+
+  private long takeStored(Mtr mtr, PageRef header, int spaceId) {
+    int head = header.getInt(FIRST_FREE);
+    if (head == PageLayout.NO_PAGE) {
+      int pageNo = header.getInt(HIGH_WATER);
+      limits.requireAllowed(tablespaces.of(spaceId), pageNo);
+      reserve.grow(tablespaces.of(spaceId), pageNo + 1);
+      mtr.putInt(header, HIGH_WATER, pageNo + 1);
+      return PageId.of(spaceId, pageNo);
+    }
+    long pageId = PageId.of(spaceId, head);
+    int next = nextFree(mtr, pageId);
+    if (Math.abs(next - head) == 1 && next != PageLayout.NO_PAGE) {
+      loadRun(mtr, header, PageId.of(spaceId, next), next - head);
+    }
+    unlink(mtr, header, 1, next);
+    return pageId;
   }
 
   /**
@@ -123,15 +159,33 @@ public final class SpaceAllocator implements PageAllocator {
     mtr.putInt(header, FREE_PAGES, header.getInt(FREE_PAGES) - count);
   }
 
+  /** Latches them in ascending order, because another commit may need the same ones. */
   @Override
-  public void free(long pageId) {
-    if (withheld.offer(pageId)) {
-      return;
+  public void latchHeaders(Mtr mtr, List<PageMove> moves) {
+    int[] spaceIds = new int[moves.size()];
+    Arrays.setAll(spaceIds, i -> PageId.space(moves.get(i).pageId()));
+    Arrays.sort(spaceIds);
+    for (int spaceId : spaceIds) {
+      header(mtr, spaceId, Latch.EXCLUSIVE);
     }
-    try (PageMtr mtr = mtrs.get()) {
+  }
+
+  @Override
+  public void apply(Mtr mtr, List<PageMove> moves) {
+    for (PageMove move : moves) {
+      long pageId = move.pageId();
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
-      link(mtr, header, mtr.fix(pageId, Latch.EXCLUSIVE));
-      mtr.commit();
+      switch (move.kind()) {
+        case ATTACHED -> detached.remove(mtr, header, pageId);
+        case DETACHED -> detached.add(mtr, header, pageId, false);
+        case DETACHED_CHAIN -> detached.add(mtr, header, pageId, true);
+        case FREED -> {
+          detached.remove(mtr, header, pageId);
+          if (!withheld.offer(pageId)) {
+            link(mtr, header, mtr.fix(pageId, Latch.EXCLUSIVE));
+          }
+        }
+      }
     }
   }
 
@@ -140,6 +194,7 @@ public final class SpaceAllocator implements PageAllocator {
     try (PageMtr mtr = mtrs.get()) {
       PageRef header = header(mtr, PageId.space(pageId), Latch.EXCLUSIVE);
       link(mtr, header, mtr.initialize(pageId, PageType.FREE));
+      detached.remove(mtr, header, pageId);
       mtr.commit();
     }
   }

@@ -10,13 +10,14 @@ import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
+import java.util.stream.IntStream;
 
 /**
  * The allocation state of a tablespace, for checks. Pages below {@code highWater} have been
- * allocated, and those in {@code free} have been freed again. No page may be allocated or freed
- * while it is read.
+ * allocated, and those in {@code free} have been freed again. {@code detached} has the entries of
+ * {@link DetachedPages}. No page may be allocated or freed while it is read.
  */
-public record SpaceMap(int highWater, PageSet free) {
+public record SpaceMap(int highWater, PageSet free, PageSet detached) {
   /** Walks the list of free pages. Throws {@code Corruption}. */
   public static SpaceMap read(MtrSource mtrs, int spaceId) {
     Mtr mtr = mtrs.read();
@@ -48,7 +49,11 @@ public record SpaceMap(int highWater, PageSet free) {
                 + ": the free list has %d pages, but the header counts %d"
                     .formatted(free.size(), header.getInt(SpaceAllocator.FREE_PAGES)));
       }
-      return new SpaceMap(highWater, free);
+      PageSet detached = new PageSet();
+      IntStream.concat(
+              IntStream.of(DetachedPages.pages(header)), IntStream.of(DetachedPages.chains(header)))
+          .forEach(pageNo -> detached.add(PageId.of(spaceId, pageNo)));
+      return new SpaceMap(highWater, free, detached);
     } finally {
       mtr.commit();
     }

@@ -33,6 +33,7 @@ public final class SpaceShrinker {
   private final MtrSource mtrs;
   private final SpaceAllocator allocator;
   private final WithheldPages withheld;
+  private TraceList.Hold hold = TraceList.Hold.NONE;
 
   public SpaceShrinker(int spaceId, MtrSource mtrs, SpaceAllocator allocator) {
     this.spaceId = spaceId;
@@ -46,10 +47,13 @@ public final class SpaceShrinker {
    * those from a page number on.
    */
   public void run(IntConsumer vacate, BooleanSupplier yields) {
-    if (!withheld.active() && !isMostlyFree()) {
-      return;
+    if (!withheld.active()) {
+      if (!isMostlyFree()) {
+        return;
+      }
+      hold = allocator.traceList().hold(spaceId);
+      withheld.begin(spaceId);
     }
-    withheld.begin(spaceId);
     do {
       if (yields.getAsBoolean()) {
         return;
@@ -90,9 +94,9 @@ public final class SpaceShrinker {
       if (count > 0) {
         SpaceAllocator.unlink(mtr, header, count, next);
       }
+      taken.build().forEach(withheld::offer);
       mtr.commit();
     }
-    taken.build().forEach(allocator::free); // Only now: their reuse must follow in the log.
     return count > 0;
   }
 
@@ -115,6 +119,8 @@ public final class SpaceShrinker {
     for (int page = rest.length() - 1; page >= 0; page = rest.previousSetBit(page - 1)) {
       allocator.reclaim(PageId.of(spaceId, page));
     }
+    hold.release();
+    hold = TraceList.Hold.NONE;
   }
 
   /** For a shutdown. Returns false if too many pages are withheld, which then stay leaked. */

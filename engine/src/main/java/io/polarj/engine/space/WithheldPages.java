@@ -5,7 +5,9 @@ import java.util.BitSet;
 
 /**
  * The free pages of a tablespace that is shrinking. They are on no list in storage, so a crash
- * leaks them until they are reclaimed. The lowest is allocated first. Thread-safe.
+ * leaks them until they are reclaimed. The lowest is allocated first. Pages are offered and polled
+ * under the latch of the tablespace's header, so a reuse follows the release in the log.
+ * Thread-safe.
  */
 final class WithheldPages {
   private static final int NO_SPACE = 0;

@@ -4,6 +4,7 @@ import io.polarj.engine.api.LongReads;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.PageChain;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
@@ -23,8 +24,8 @@ final class LongUndoBodies {
 
   /**
    * Writes a body that is too long for one page to a chain, last page first and one page per
-   * mini-transaction. A crash before the referring record is written leaks the chain until it is
-   * reclaimed. If the volume is full, the pages are freed again.
+   * mini-transaction. The chain is detached until {@link #attach}. If the volume is full, the pages
+   * are freed again.
    */
   byte[] write(byte[] body) {
     int next = PageLayout.NO_PAGE;
@@ -38,11 +39,12 @@ final class LongUndoBodies {
         mtr.putInt(page, PageLayout.NEXT, next);
         mtr.putInt(page, UndoLayout.LONG_BYTES, length);
         mtr.putBytes(page, PageLayout.BODY, body, from, length);
+        PageChain.prepend(mtr, page.pageId(), next);
         mtr.commit();
         next = PageId.pageNo(page.pageId());
       } catch (EngineException.NoSpace e) {
         mtr.commit();
-        freeChain(next);
+        PageChain.free(log::begin, log.spaceId(), next);
         throw e;
       } finally {
         mtr.close();
@@ -52,16 +54,10 @@ final class LongUndoBodies {
     return pointer.putInt(body.length).putInt(next).array();
   }
 
-  private void freeChain(int firstPage) {
-    int next = firstPage;
-    while (next != PageLayout.NO_PAGE) {
-      try (Mtr mtr = log.begin()) {
-        PageRef page = log.fix(mtr, next, PageType.OVERFLOW, Latch.EXCLUSIVE);
-        next = page.getInt(PageLayout.NEXT);
-        mtr.free(page);
-        mtr.commit();
-      }
-    }
+  /** The mini-transaction has stored the pointer in a record. */
+  void attach(Mtr mtr, byte[] pointer) {
+    int first = ByteBuffer.wrap(pointer).order(ByteOrder.LITTLE_ENDIAN).getInt(Integer.BYTES);
+    mtr.attach(PageId.of(log.spaceId(), first));
   }
 
   static int length(byte[] pointer) {

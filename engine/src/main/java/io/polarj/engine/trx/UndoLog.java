@@ -87,6 +87,9 @@ public final class UndoLog {
     }
     try (Mtr mtr = begin()) {
       long position = append(mtr, segment, kind, flags, trxId, body);
+      if (flags == UndoLayout.FLAG_LONG) {
+        longBodies.attach(mtr, body);
+      }
       mtr.commit();
       return position;
     }

@@ -17,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * operations of every committed group, so that a test can replay and compare them.
  */
 final class MemoryPages implements MtrSource {
+  private final Set<Long> detachedPages = ConcurrentHashMap.newKeySet();
   private static final ValueLayout.OfShort SHORT =
       ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
   private static final ValueLayout.OfInt INT =
@@ -262,6 +264,26 @@ final class MemoryPages implements MtrSource {
       MemoryPage page = (MemoryPage) ref;
       change(page, memory -> memory.set(SHORT, PageLayout.TYPE, (short) PageType.FREE.code()));
       freed.put(page, true);
+      detachedPages.remove(page.pageId);
+    }
+
+    @Override
+    public void detach(long pageId) {
+      live();
+      detachedPages.add(pageId);
+    }
+
+    @Override
+    public void detachChain(long firstPageId) {
+      detach(firstPageId);
+    }
+
+    @Override
+    public void attach(long pageId) {
+      live();
+      if (!detachedPages.remove(pageId)) {
+        throw new IllegalStateException("the page is not detached");
+      }
     }
 
     private void change(PageRef ref, Operation operation) {

@@ -5,10 +5,12 @@ import static io.polarj.engine.instance.Fixture.TABLE;
 import static io.polarj.engine.instance.Fixture.open;
 import static io.polarj.engine.instance.Fixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
+import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
@@ -18,12 +20,15 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.page.PageType;
+import io.polarj.engine.reclaim.FreeQueue;
 import io.polarj.engine.reclaim.PageReclaimer;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.engine.space.SpaceMap;
+import io.polarj.platform.FormatLevel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** The search of all tablespaces, after a primary that started below format level 0.7. */
 final class PageReclaimTest {
   private static final EngineConfig CONFIG =
       new EngineConfig(2L << 20, 256 << 10, 4 << 20, 1 << 20, 50, 2);
@@ -43,7 +49,7 @@ final class PageReclaimTest {
 
   @BeforeEach
   void createTableWithLongValues() {
-    engine = StoredDatabase.create(fileSystem, CONFIG);
+    engine = StoredDatabase.create(fileSystem, CONFIG, FormatLevel.V0_6);
     engine.createSchema(SCHEMA);
     TableDef def = Fixture.table(TABLE);
     space = (int) engine.createTable(def.withIndexes(def.indexes().subList(0, 2))).id();
@@ -142,7 +148,7 @@ final class PageReclaimTest {
 
     try (Kernel reopened =
         Kernel.open(fileSystem, CONFIG.kernel(), Kernel.Environment.STANDALONE)) {
-      PageReclaimer reclaimer = new PageReclaimer(reopened);
+      PageReclaimer reclaimer = new PageReclaimer(reopened, new FreeQueue(reopened));
       Mtr detach = reopened.begin();
       detach.setType(detach.fix(PageId.of(1000, root), Latch.EXCLUSIVE), PageType.FREE);
       detach.commit();
@@ -151,6 +157,39 @@ final class PageReclaimTest {
       assertThat(reclaimer.reclaimedPages()).isEqualTo(1);
       assertThat(SpaceMap.read(reopened, 1000).free().stream()).noneMatch(chain::contains);
     }
+  }
+
+  @Test
+  void anInterruptedSearchResumesAfterAnUpgrade() {
+    TableDef def = Fixture.table("later");
+    int later = (int) engine.createTable(def.withIndexes(def.indexes().subList(0, 1))).id();
+    leak(space, PageType.OVERFLOW);
+    engine.raiseFormatLevel(FormatLevel.V0_7);
+    leak(later, PageType.OVERFLOW);
+    engine.abandon();
+
+    Kernel kernel = Kernel.open(fileSystem, CONFIG.kernel(), Kernel.Environment.STANDALONE);
+    PageReclaimer reclaimer = new PageReclaimer(kernel, new FreeQueue(kernel));
+    Frame header = kernel.pool().fix(PageId.of(later, 0));
+    long stamp = header.latch().writeLock(); // The search cannot begin in that table.
+    try {
+      reclaimer.start(Map.of(space, List.of(1, 2), later, List.of(1)));
+      await().atMost(Duration.ofMinutes(2)).until(() -> DatabaseHeader.TRACE_FROM.read(kernel) > 0);
+      kernel.redo().flush();
+      fileSystem = fileSystem.afterPowerLoss(random);
+    } finally {
+      header.latch().unlockWrite(stamp);
+      kernel.pool().unfix(header);
+      reclaimer.stop();
+      kernel.abandon();
+    }
+
+    engine = StoredDatabase.open(fileSystem, CONFIG);
+    assertThat(engine.maintenance().reclaimer.searches(space)).isFalse();
+    assertThat(reclaimed()).isOne();
+    engine.kernel().redo().flush();
+    restart();
+    assertThat(engine.maintenance().reclaimer.searches(later)).isFalse();
   }
 
   @Test

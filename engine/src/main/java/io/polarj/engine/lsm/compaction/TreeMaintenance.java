@@ -49,7 +49,8 @@ import java.util.function.Predicate;
  * retired   unlisted  the snapshots on other nodes have passed its retirement; its pages are freed
  * </pre>
  *
- * <p>A crash leaks the pages of unlisted memtables and extents until they are reclaimed.
+ * <p>The tablespace is held in the {@code TraceList} while it has unlisted memtables or extents. A
+ * DDL statement does that for the trees that it creates and loads.
  */
 public final class TreeMaintenance {
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -179,9 +180,9 @@ public final class TreeMaintenance {
             if (!(force ? active.tree().ascending(null, null).next() : isDue(active))) {
               return false;
             }
-            switchMemtable();
+            withUnlistedPages(this::switchMemtable);
           }
-          writeToLevel0(levels.shape().memtables().getLast());
+          withUnlistedPages(() -> writeToLevel0(levels.shape().memtables().getLast()));
           return true;
         });
   }
@@ -243,7 +244,7 @@ public final class TreeMaintenance {
         compacting,
         () -> {
           Optional<CompactionPlan> plan = choice.apply(levels.shape());
-          plan.ifPresent(this::compact);
+          plan.ifPresent(chosen -> withUnlistedPages(() -> compact(chosen)));
           return plan.isPresent();
         });
   }
@@ -331,7 +332,11 @@ public final class TreeMaintenance {
 
   private void releaseEntry(ManifestEntry entry) {
     kernel.awaitSpaceToContinue();
-    new EntryPages(tree, host).free(entry, () -> unlist(entry));
+    withUnlistedPages(() -> new EntryPages(tree, host).free(entry, () -> unlist(entry)));
+  }
+
+  private void withUnlistedPages(Runnable work) {
+    kernel.spaces().traceList().during(tree.spaceId(), work);
   }
 
   private synchronized void unlist(ManifestEntry entry) {
