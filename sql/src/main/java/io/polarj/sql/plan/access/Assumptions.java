@@ -22,9 +22,6 @@ import org.apache.calcite.util.ImmutableBitSet;
  * checks each of them before every execution.
  */
 final class Assumptions {
-  /** Bounds the work that each execution repeats. */
-  private static final int MAX_PREDICATES = 64;
-
   private record PossibleBranches(int table, List<Term> terms) {}
 
   private record OneValue(int table, List<Term> terms, int column) {}
@@ -45,7 +42,7 @@ final class Assumptions {
    */
   List<Term> withoutImpossibleBranches(List<Term> terms) {
     Restriction whole = enforced(terms);
-    if (!context.parametersKnown() || branchesOf(whole).isEmpty() || !isSmall(whole)) {
+    if (!context.parametersKnown() || branchesOf(whole).isEmpty()) {
       return terms;
     }
     Restriction known = known(whole);
@@ -71,10 +68,6 @@ final class Assumptions {
   private static Restriction enforced(List<Term> terms) {
     return Term.conjunction(
         terms.stream().filter(term -> !Conditions.onlyNarrowsScan(term.origin())).toList());
-  }
-
-  private static boolean isSmall(Restriction restriction) {
-    return restriction.leaves().count() <= MAX_PREDICATES;
   }
 
   /** The ranges of an OR on one column already omit its impossible branches in each execution. */
@@ -121,7 +114,7 @@ final class Assumptions {
    */
   boolean hasOneValue(List<Term> terms, int column) {
     Restriction known = known(enforced(terms)).on(ImmutableBitSet.of(column));
-    if (!context.parametersKnown() || !known.restricts(column) || !isSmall(known)) {
+    if (!context.parametersKnown() || !known.restricts(column)) {
       return false;
     }
     KeyLayout layout = KeyLayout.of(table, List.of(column));

@@ -1,5 +1,6 @@
 package io.polarj.sql.plan.access;
 
+import io.polarj.engine.schema.IndexDef;
 import io.polarj.sql.operator.AccessType;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.estimate.RangeSize;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
@@ -23,8 +25,7 @@ final class IndexUnions {
   /** The cost of remembering a row, so that no other branch returns it. */
   private static final double DEDUPLICATION_COST = 0.5;
 
-  /** Bounds the planning time for a conjunction of many ORs. */
-  private static final int MAX_ORS = 8;
+  private record Union(Term or, List<AccessPath> branches) {}
 
   private final AccessPaths paths;
   private final AccessPaths.Goal goal;
@@ -34,21 +35,29 @@ final class IndexUnions {
     this.goal = goal;
   }
 
-  /** One path for each OR whose branches all have an index, and not all the same. */
+  /** For each set of two or more indexes, the cheapest OR whose branches all use one of them. */
   List<AccessPath> paths() {
-    List<AccessPath> unions = new ArrayList<>();
-    int tried = 0;
-    for (Term term : conjuncts(goal.terms())) {
-      if (term.restriction() instanceof Restriction.Or or
-          && or.columns().cardinality() > 1
-          && tried++ < MAX_ORS) {
-        List<AccessPath> branches = branches(term.origin(), or, sharedTerms());
-        if (branches != null && branches.stream().map(AccessPath::index).distinct().count() > 1) {
-          unions.add(union(term, branches));
-        }
+    List<Term> ors =
+        conjuncts(goal.terms()).stream()
+            .filter(term ->
+                term.restriction() instanceof Restriction.Or or && or.columns().cardinality() > 1)
+            .toList();
+    if (ors.isEmpty()) {
+      return List.of();
+    }
+    List<Term> shared = sharedTerms();
+    Map<Set<IndexDef>, Union> cheapest = new LinkedHashMap<>();
+    for (Term or : ors) {
+      List<AccessPath> branches = branches(or.origin(), (Restriction.Or) or.restriction(), shared);
+      if (branches != null) {
+        cheapest.merge(
+            branches.stream().map(AccessPath::index).collect(Collectors.toSet()),
+            new Union(or, branches),
+            (a, b) -> cost(b.branches) < cost(a.branches) ? b : a);
       }
     }
-    return unions;
+    cheapest.keySet().removeIf(indexes -> indexes.size() < 2);
+    return cheapest.values().stream().map(each -> union(each.or, each.branches)).toList();
   }
 
   private static List<Term> conjuncts(List<Term> terms) {

@@ -15,6 +15,8 @@ import io.polarj.sql.value.type.MySqlTypeFactory;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,8 +34,13 @@ import org.apache.calcite.util.ImmutableBitSet;
 final class RestrictionFinder {
   private static final RexBuilder REX = new RexBuilder(new MySqlTypeFactory());
 
-  /** Deeper conditions give no ranges, because each level is analyzed again for those above. */
+  /**
+   * Deeper conditions become a {@link Cover}, because each level is analyzed again for those above.
+   */
   private static final int MAX_DEPTH = 24;
+
+  /** A flat OR of predicates that a condition implies, and a guess of the keys that it reads. */
+  private record Cover(Restriction restriction, double keys) {}
 
   private final TableDef table;
   private final int offset;
@@ -75,7 +82,11 @@ final class RestrictionFinder {
   /** The rows for which the condition is true, or with {@code negated} false; never NULL. */
   private Restriction of(RexNode condition, boolean negated) {
     if (!isConstant(condition, false)) {
-      return nested(() -> ofCall(condition, negated));
+      return nested(() ->
+          depth <= MAX_DEPTH
+              ? ofCall(condition, negated)
+              : Restriction.and(
+                  List.of(cover(condition, negated).restriction, Restriction.unknown())));
     }
     return new Restriction.Constant(
         negated
@@ -84,13 +95,49 @@ final class RestrictionFinder {
   }
 
   private Restriction nested(Supplier<Restriction> analysis) {
-    if (depth == MAX_DEPTH) {
+    if (depth > MAX_DEPTH) {
       return Restriction.unknown();
     }
     depth++;
     Restriction restriction = analysis.get();
     depth--;
     return restriction;
+  }
+
+  /** Keeps only the narrowest operand of each AND, and visits each node once. */
+  private Cover cover(RexNode condition, boolean negated) {
+    if (condition.isA(SqlKind.NOT)) {
+      return cover(((RexCall) condition).getOperands().getFirst(), !negated);
+    }
+    if (!condition.isA(SqlKind.AND) && !condition.isA(SqlKind.OR)) {
+      Restriction predicate = ofCall(condition, negated);
+      return new Cover(
+          predicate,
+          predicate.equals(Restriction.always())
+              ? Double.POSITIVE_INFINITY
+              : predicate.leaves().mapToDouble(this::keys).sum());
+    }
+    List<Cover> operands =
+        ((RexCall) condition).getOperands().stream().map(each -> cover(each, negated)).toList();
+    return condition.isA(SqlKind.AND) != negated
+        ? Collections.min(operands, Comparator.comparingDouble(Cover::keys))
+        : new Cover(
+            Restriction.or(operands, Cover::restriction),
+            operands.stream().mapToDouble(Cover::keys).sum());
+  }
+
+  /**
+   * Any number of equalities ranks before a range, and a range before a column without an index.
+   */
+  private double keys(Restriction leaf) {
+    if (!(leaf instanceof Restriction.OnColumn predicate)) {
+      return Double.POSITIVE_INFINITY;
+    }
+    boolean indexed =
+        table.indexes().stream()
+            .flatMap(index -> index.columns().stream().limit(1))
+            .anyMatch(part -> part.column() == predicate.column());
+    return !indexed ? 1e12 : predicate.isEquality() ? 1 : 1e6;
   }
 
   private Restriction ofCall(RexNode condition, boolean negated) {

@@ -50,8 +50,8 @@ record SpatialSearch(
   private static final int MAX_CELLS = 256;
   private static final double ENTRIES_PER_CELL = 4;
 
-  /** With this many calls in an OR, each gets the fewest cells, which bounds the ranges. */
-  private static final int MAX_CALLS = 1000;
+  /** The calls of an OR share this many, unless that leaves each with fewer than the minimum. */
+  private static final int MAX_TOTAL_CELLS = 16_000;
 
   /** The prefix length that MySQL reports: the four doubles of a rectangle. */
   private static final int REPORTED_KEY_BYTES = 32;
@@ -70,7 +70,7 @@ record SpatialSearch(
       List<SpatialSearch> searches = new ArrayList<>();
       for (RexNode condition : conditions) {
         List<SpatialConditions.Call> calls = served.calls(condition);
-        if (!calls.isEmpty() && calls.size() <= MAX_CALLS) {
+        if (!calls.isEmpty()) {
           double rows = statistics.rows() * Math.min(1, SELECTIVITY * calls.size());
           RangeSize guess = new RangeSize(rows, RANGES_PER_CALL * calls.size(), false);
           RangeSize size = measure(column, index, condition, calls).orElse(guess);
@@ -130,7 +130,7 @@ record SpatialSearch(
 
   /** A larger result repays the dives of a closer cover. */
   KeyPlan compile() {
-    double cells = Math.min(size.rows() / ENTRIES_PER_CELL, MAX_CALLS * MIN_CELLS) / calls.size();
+    double cells = Math.min(size.rows() / ENTRIES_PER_CELL, MAX_TOTAL_CELLS) / calls.size();
     return keys(column, index, calls, Math.clamp((long) cells, MIN_CELLS, MAX_CELLS));
   }
 
