@@ -131,3 +131,53 @@ SELECT COUNT(*) c FROM p WHERE id IN (SELECT id FROM t WHERE n > 0 OR (SELECT MA
 SELECT COUNT(*) c FROM t WHERE n > 0 OR n = (SELECT id FROM p);
 = c
 = 6
+# Partitioning columns and indexed expressions count as keys.
+CREATE TABLE k (id INT, n INT, e INT, g INT, twice INT AS (g * 2), KEY ((e + 1)), KEY (twice));
+= rows 0
+INSERT INTO k (id, n, e, g) VALUES (1, 1, 1, 1), (2, 2, 2, 2), (3, 3, 3, 3);
+= rows 3
+CREATE TABLE parts (id INT, r INT, h INT) PARTITION BY RANGE (r) SUBPARTITION BY HASH (h) SUBPARTITIONS 2 (PARTITION a VALUES LESS THAN (2), PARTITION b VALUES LESS THAN MAXVALUE);
+= rows 0
+INSERT INTO parts VALUES (1, 1, 1), (2, 2, 2), (3, 3, 3);
+= rows 3
+SELECT COUNT(*) c FROM parts WHERE id < 0 AND r = (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM parts WHERE id > 0 OR h > (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE n < 0 AND e + 1 = (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE n > 0 OR g * 2 > (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM (SELECT n, e + 1 x FROM k) d WHERE n < 0 AND x > (SELECT id FROM p);
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE n > 0 OR e > (SELECT id FROM p);
+= c
+= 3
+# EXISTS, and IN, ANY or ALL after a constant, run first and only once.
+SELECT COUNT(*) c FROM k WHERE n < 0 AND EXISTS (SELECT 1 FROM p WHERE id + 0 = (SELECT x.id FROM p x WHERE x.id >= p.id));
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE n > 0 OR NOT EXISTS (SELECT 1 FROM p WHERE id + 0 = (SELECT x.id FROM p x WHERE x.id >= p.id));
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE n < 0 AND 1 IN (SELECT id FROM p WHERE id + 0 = (SELECT x.id FROM p x WHERE x.id >= p.id));
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE n > 0 OR 1 > ALL (SELECT id FROM p WHERE id + 0 = (SELECT x.id FROM p x WHERE x.id >= p.id));
+= error 1242 21000: Subquery returns more than 1 row
+SELECT COUNT(*) c FROM k WHERE 1 = 1 OR 1 IN (SELECT id FROM p WHERE id + 0 = (SELECT x.id FROM p x WHERE x.id >= p.id));
+= c
+= 3
+SELECT COUNT(*) c FROM k WHERE n > 0 AND EXISTS (SELECT 1 FROM parts WHERE id = 1 AND CONCAT(r, 'x') + 0 = 1);
+= c
+= 3
+= warning 1292: Truncated incorrect DOUBLE value: '1x'
+SELECT COUNT(*) c FROM k JOIN p ON p.id = k.id AND 1 IN (SELECT h FROM parts WHERE parts.id = 1 AND CONCAT(r, 'x') + 0 = 1);
+= c
+= 3
+= warning 1292: Truncated incorrect DOUBLE value: '1x'
+SELECT COUNT(*) c FROM k WHERE n > 0 AND 1 IN (SELECT h FROM parts WHERE id = 1 AND CONCAT(r, 'x') + 0 = 1);
+= c
+= 3
+= warning 1292: Truncated incorrect DOUBLE value: '1x'
+SELECT COUNT(*) c FROM k WHERE n > 1 OR 2 > ALL (SELECT h FROM parts WHERE id = 1 AND CONCAT(r, 'x') + 0 = 1);
+= c
+= 3
+= warning 1292: Truncated incorrect DOUBLE value: '1x'

@@ -33,9 +33,13 @@ public final class StatementLimits {
 
   /**
    * Repeated expansions of views and common table expressions within one of them. One with more is
-   * computed once for all its references. MySQL does not merge more tables into a query either.
+   * computed once for the references with the same conditions. MySQL does not merge more tables
+   * into a query either.
    */
   public static final int MAX_COPIES = 61;
+
+  /** Like {@link #MAX_COPIES}, within a table whose references cannot share their rows. */
+  public static final int MAX_UNSHARED_COPIES = 2048;
 
   /** Characters of a numeric literal. Parsing takes quadratic time in this length. */
   public static final int MAX_NUMBER_LENGTH = 10_000;

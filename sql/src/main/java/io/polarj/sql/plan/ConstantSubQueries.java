@@ -1,6 +1,9 @@
 package io.polarj.sql.plan;
 
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.bind.rel.WindowRel;
+import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.expr.Expr;
 import io.polarj.sql.expr.TrialContext;
@@ -10,7 +13,9 @@ import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.estimate.Compilation;
+import io.polarj.sql.plan.estimate.PlanContext;
 import io.polarj.sql.plan.estimate.Planned;
+import io.polarj.sql.plan.partition.Partitioner;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -30,18 +35,20 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Runs the uncorrelated scalar subqueries of a query's conditions before it reads a row, as MySQL
- * does. An index range needs their values at the start, whereas a filter needs them only for some
- * rows, so their errors and warnings would otherwise depend on the plan. The conditions reuse the
- * results.
+ * Runs the subqueries of a query's conditions that have one value before it reads a row, as MySQL
+ * does. Index ranges and partition pruning need their values at the start, whereas a filter needs
+ * them only for some rows, so their errors and warnings would otherwise depend on the plan. The
+ * conditions reuse the results.
  */
 @NullMarked
 final class ConstantSubQueries {
   private static final Expr UNKNOWN = (_, _) -> null;
 
+  private final PlanContext context;
   private final Compilation compilation;
 
-  ConstantSubQueries(Compilation compilation) {
+  ConstantSubQueries(PlanContext context, Compilation compilation) {
+    this.context = context;
     this.compilation = compilation;
   }
 
@@ -102,11 +109,11 @@ final class ConstantSubQueries {
   }
 
   private static boolean isEarly(RexSubQuery query) {
-    return query.isA(SqlKind.SCALAR_QUERY) && hasOneResult(query) && !isQuietAggregate(query.rel);
-  }
-
-  private static boolean hasOneResult(RexSubQuery query) {
-    return References.freeVariables(query.rel).isEmpty() && Subtree.hasNoEffects(query.rel);
+    return Subtree.hasOneResult(query.rel)
+        && References.direct(query).isEmpty()
+        && !(query.isA(SqlKind.SCALAR_QUERY)
+            ? isQuietAggregate(query.rel)
+            : QuietConditions.raisesNothing(query.rel));
   }
 
   /** Such a subquery has one row and cannot warn, so it can wait until a row needs it. */
@@ -152,7 +159,7 @@ final class ConstantSubQueries {
 
   /** A value that is compared with other columns than keys waits for a row in every plan. */
   private Expr operands(RexCall call, RelNode rel) {
-    if (References.direct(call).asList().stream().noneMatch(field -> isKey(rel, field))) {
+    if (call.getOperands().stream().noneMatch(operand -> isKey(rel, operand, false))) {
       return UNKNOWN;
     }
     return each(
@@ -162,28 +169,45 @@ final class ConstantSubQueries {
             .toList());
   }
 
-  private static boolean isKey(RelNode rel, int field) {
+  /** {@code computed}: whether an expression further up computes the compared value from this. */
+  private boolean isKey(RelNode rel, RexNode value, boolean computed) {
+    return References.direct(value).asList().stream()
+        .anyMatch(field -> isKey(rel, field, computed || value instanceof RexCall));
+  }
+
+  private boolean isKey(RelNode rel, int field, boolean computed) {
     return switch (rel) {
       case Filter _, Sort _, SetOp _ ->
-          rel.getInputs().stream().anyMatch(input -> isKey(input, field));
-      case Project list ->
-          list.getProjects().get(field) instanceof RexInputRef column
-              && isKey(list.getInput(), column.getIndex());
+          rel.getInputs().stream().anyMatch(input -> isKey(input, field, computed));
+      case Project list -> isKey(list.getInput(), list.getProjects().get(field), computed);
       case Join join -> {
         int width = join.getLeft().getRowType().getFieldCount();
-        yield field < width ? isKey(join.getLeft(), field) : isKey(join.getRight(), field - width);
+        yield field < width
+            ? isKey(join.getLeft(), field, computed)
+            : isKey(join.getRight(), field - width, computed);
       }
       case TableScan scan ->
-          scan.getTable().unwrapOrThrow(PolarTable.class).def().indexes().stream()
-              .flatMap(index -> index.columns().stream())
-              .anyMatch(part -> part.column() == field);
+          isKey(scan.getTable().unwrapOrThrow(PolarTable.class).def(), field, computed);
       default -> false;
     };
   }
 
+  private boolean isKey(TableDef table, int column, boolean computed) {
+    return Partitioner.columnsOf(table, BindInputs.of(context.peek().session())).contains(column)
+        || table.indexes().stream()
+            .flatMap(index -> index.columns().stream())
+            .map(IndexColumn::column)
+            .anyMatch(key -> key == column || (computed && isComputedFrom(table, key, column)));
+  }
+
+  private boolean isComputedFrom(TableDef table, int key, int column) {
+    return table.columns().get(key).generated()
+        && References.direct(context.generation(table, key)).get(column);
+  }
+
   private static Expr each(List<Expr> operands) {
-    return (row, context) -> {
-      operands.forEach(operand -> operand.eval(row, context));
+    return (row, execution) -> {
+      operands.forEach(operand -> operand.eval(row, execution));
       return null;
     };
   }
@@ -194,20 +218,19 @@ final class ConstantSubQueries {
         && references.fields().isEmpty()
         && !references.readsOuterRow()
         && !references.callsStoredFunction()
-        && References.canBeRepeated(node)
-        && Subtree.subQueries(List.of(node)).allMatch(ConstantSubQueries::hasOneResult);
+        && Subtree.subQueries(List.of(node)).allMatch(query -> Subtree.hasOneResult(query.rel));
   }
 
   private static Expr negated(Expr operand) {
-    return (row, context) ->
-        operand.eval(row, context) instanceof Long truth ? (Object) (truth == 0 ? 1L : 0L) : null;
+    return (row, execution) ->
+        operand.eval(row, execution) instanceof Long truth ? (Object) (truth == 0 ? 1L : 0L) : null;
   }
 
   private static Expr connected(List<Expr> operands, boolean decisive) {
-    return (row, context) -> {
+    return (row, execution) -> {
       Long result = decisive ? 0L : 1L;
       for (Expr operand : operands) {
-        if (!(operand.eval(row, context) instanceof Long truth)) {
+        if (!(operand.eval(row, execution) instanceof Long truth)) {
           result = null;
         } else if ((truth != 0) == decisive) {
           return truth;

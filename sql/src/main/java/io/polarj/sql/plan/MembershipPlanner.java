@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -189,9 +191,9 @@ final class MembershipPlanner {
   }
 
   private static boolean isSearchable(RelNode rel) {
-    return rel instanceof Union
+    return rel instanceof Union || rel instanceof Project || rel instanceof Filter
         ? rel.getInputs().stream().allMatch(MembershipPlanner::isSearchable)
-        : Subtree.joinsTables(rel);
+        : Subtree.isSearchable(rel);
   }
 
   private RexNode call(SqlOperator operator, RexNode... arguments) {

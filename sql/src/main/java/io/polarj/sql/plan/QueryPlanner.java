@@ -137,7 +137,8 @@ public final class QueryPlanner extends LevelPlanner {
 
   private Planned planWhole(RelNode rel, Request request) {
     RelNode rewritten = LogicalRewrites.rewrite(rel, context());
-    return new ConstantSubQueries(compilation()).before(rewritten, plan(rewritten, request));
+    return new ConstantSubQueries(context(), compilation())
+        .before(rewritten, plan(rewritten, request));
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.polarj.sql.expr.Expr;
 import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.order.ValueOrder;
 import io.polarj.sql.operator.subquery.AdaptiveRowsNode;
-import io.polarj.sql.operator.subquery.ComputedRowsNode;
 import io.polarj.sql.operator.subquery.HashLookupNode;
 import io.polarj.sql.operator.subquery.SharedRowsNode;
 import io.polarj.sql.plan.access.LevelPlanner;
@@ -22,34 +21,24 @@ import io.polarj.sql.plan.estimate.Planned;
 import io.polarj.sql.plan.join.EqualityKey;
 import io.polarj.sql.plan.rewrite.LogicalRewrites;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexSubQuery;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the readers of {@link SharedRows}. A reader with conditions computes its own rows if that
- * costs less than its share of all rows. A correlated reader does so until it has spent half the
- * cost of all rows, and then looks its rows up among those.
+ * Plans the readers of {@link SharedRows} and {@link ComputedTable}s. A reader with conditions
+ * computes its own rows if that costs less than its share of all rows. A correlated reader does so
+ * until it has spent half the cost of all rows, and then looks its rows up among those.
  */
 @NullMarked
 final class SharedTables {
   /** Computed rows have no statistics. */
   private static final double ROWS_PER_KEY = 10;
-
-  private record Computed(RelNode query) {}
-
-  /** The plans of a {@link ComputedTable}, by their conditions. */
-  private static final class Selections {
-    final Map<List<RexNode>, Planned> plans = new HashMap<>();
-  }
 
   private record Selection(RelNode table, List<RexNode> conditions, Set<Integer> outer) {}
 
@@ -67,40 +56,26 @@ final class SharedTables {
       return query;
     }
     return SharedRows.inCostlyParts(
-        query,
-        part ->
-            References.freeVariables(part).isEmpty() && Subtree.hasNoEffects(part)
-                ? SharedRows.of(part, part, 1)
-                : part);
+        query, part -> Subtree.hasOneResult(part) ? SharedRows.of(part, part, 1) : part);
   }
 
-  /**
-   * References with the same conditions share their rows. Nested tables could multiply the sets of
-   * conditions, so a table gets at most one for each reference, and is read whole for the others.
-   */
   Planned plan(ComputedTable table, Request request) {
-    Map<List<RexNode>, Planned> selections =
-        context.memo().get(new Computed(table.query()), Selections.class, Selections::new).plans;
-    List<RexNode> own =
-        Subtree.hasNoEffects(table.query())
-            ? request.conditions().stream()
-                .filter(each -> passes(each) && !readsOuterRow(each))
-                .toList()
-            : List.of();
-    if (!selections.containsKey(own) && selections.size() >= table.references()) {
-      own = List.of();
+    ComputedTables tables = ComputedTables.of(context);
+    List<RexNode> passing = request.conditions().stream().filter(this::passes).toList();
+    List<RexNode> fixed = passing.stream().filter(each -> !readsOuterRow(each)).toList();
+    ComputedTables.Selection stored = tables.select(table, fixed);
+    double budget = stored.cost() * MembershipPlanner.PROBE_BUDGET;
+    Planned probe =
+        passing.size() > fixed.size()
+            ? tables.lookUp(table, passing, planner.compilation(), budget)
+            : null;
+    if (probe == null) {
+      return matching(stored.rows(), null, 0, except(request.conditions(), stored.satisfied()));
     }
-    Planned rows = selections.computeIfAbsent(own, conditions -> computed(table, conditions));
-    return matching(rows, null, 0, except(request.conditions(), own));
-  }
-
-  private Planned computed(ComputedTable table, List<RexNode> conditions) {
-    RelNode query = Conditions.filter(table.query(), conditions);
-    Planned all = QueryPlanner.subQuery(context, query, Set.of(), Double.POSITIVE_INFINITY);
-    context.explain(RexSubQuery.exists(query), null, all);
-    PlanNode node =
-        new ComputedRowsNode(new SharedRowsNode(all.node(), context.newSlot()), all.rows());
-    return new Planned(node, all.rows(), all.rows(), false);
+    // The conditions are tested again, because a lookup need not apply all of them.
+    Planned found = matching(stored.rows(), probe, budget, request.conditions());
+    double rows = probe.rows() * Conditions.selectivity(except(request.conditions(), passing));
+    return new Planned(found.node(), rows, found.cost(), false);
   }
 
   Planned plan(SharedRows rows, Request request) {
@@ -191,7 +166,7 @@ final class SharedTables {
     List<EqualityKey> keys = new ArrayList<>();
     for (RexNode condition : conditions) {
       EqualityKey key =
-          context.rewrites() && LogicalRewrites.plain(condition) && !StoredCalls.in(condition)
+          passes(condition)
               ? EqualityKey.of(
                   condition,
                   side -> readsOuterRow(side) && References.direct(side).isEmpty(),

@@ -38,7 +38,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 public final class SubQueries implements SubQueryPlanner {
   private record Membership(TreeKey subQuery, Set<Integer> outer, boolean nullAware) {}
 
-  private record Scalar(TreeKey subQuery) {}
+  private record Shared(TreeKey subQuery) {}
 
   private final PlanContext context;
   private final Set<Integer> outer;
@@ -67,18 +67,24 @@ public final class SubQueries implements SubQueryPlanner {
     };
   }
 
-  /** All levels share the result of a subquery that {@link ConstantSubQueries} may run. */
   private Expr scalar(RexSubQuery subQuery) {
-    Supplier<Expr> plan = () -> new ScalarPlanner(context, this, subQuery).compile();
-    return References.freeVariables(subQuery.rel).isEmpty() && Subtree.hasNoEffects(subQuery.rel)
-        ? context.memo().get(new Scalar(TreeKey.of(subQuery)), Expr.class, plan)
+    return shared(subQuery, Expr.class, () -> new ScalarPlanner(context, this, subQuery).compile());
+  }
+
+  /** All levels share the result of a subquery that {@link ConstantSubQueries} may run. */
+  private <T> T shared(RexSubQuery subQuery, Class<T> type, Supplier<T> plan) {
+    return Subtree.hasOneResult(subQuery.rel)
+        ? context.memo().get(new Shared(TreeKey.of(subQuery)), type, plan)
         : plan.get();
   }
 
   @Override
   public Expr in(RexSubQuery subQuery, List<Expr> values, boolean nullAware) {
+    // A constant test has one plan for all callers, so that it runs once.
+    References references = References.of(subQuery, Set.of());
+    boolean constant = references.fields().isEmpty() && !references.readsOuterRow();
     return comparisons(subQuery).stream().allMatch(ComparisonType::hashable)
-        ? membership(subQuery, operands(subQuery, values), nullAware)
+        ? membership(subQuery, operands(subQuery, values), nullAware || constant)
         : compared(subQuery, values, SqlKind.EQUALS);
   }
 
@@ -89,7 +95,7 @@ public final class SubQueries implements SubQueryPlanner {
     Set<Integer> read = new TreeSet<>(References.freeVariables(subQuery.rel).keySet());
     read.retainAll(outer);
     MembershipPlanner.Choice choice =
-        StoredCalls.in(subQuery)
+        StoredCalls.inAny(subQuery.getOperands()) || !Subtree.allowsMaterialization(subQuery.rel)
             ? plan.get()
             : context
                 .memo()
@@ -178,7 +184,7 @@ public final class SubQueries implements SubQueryPlanner {
         types.size() == 1
             && types.getFirst().hashable()
             && operator != (all ? SqlKind.NOT_EQUALS : SqlKind.EQUALS);
-    return allRows(subQuery)
+    return shared(subQuery, SubQueryRows.class, () -> allRows(subQuery))
         .quantified(
             operands(subQuery, values),
             Comparisons.ofHalves(operator, types),

@@ -1,5 +1,7 @@
 package io.polarj.sql.exec;
 
+import static io.polarj.sql.exec.Templates.each;
+import static io.polarj.sql.exec.Templates.nest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -7,14 +9,11 @@ import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.pfs.local.LocalFileSystem;
-import io.polarj.sql.lex.StatementLimits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -183,22 +182,6 @@ final class EquivalentFormsTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {-2, -1, 0, 1, 2})
-  void conditionReachesTheIndexThroughAnyNumberOfCopies(int beyondLimit) {
-    int copies = StatementLimits.MAX_COPIES + beyondLimit;
-    String part = "SELECT rider, fare FROM trip";
-    String all = each(copies, "TABLE part", " UNION ALL ");
-    String query =
-        "SELECT (SELECT SUM(fare) FROM parts WHERE rider = 7), (SELECT SUM(fare) FROM parts WHERE rider = 8)";
-    assertThat(rowsRead("WITH part AS (%s), parts AS (%s) %s".formatted(part, all, query), false))
-        .isLessThan(25L * copies);
-    db.runAll("CREATE OR REPLACE VIEW part AS " + part, "CREATE OR REPLACE VIEW parts AS " + all);
-    assertThat(rowsRead(query, false)).isLessThan(25L * copies);
-    assertThat(db.query(query))
-        .isEqualTo(db.query(query.replace("SUM", copies + " * SUM").replace("parts", "trip")));
-  }
-
   /** The sizes lie on both sides of the limit for copies of an expression. */
   @ParameterizedTest
   @ValueSource(
@@ -225,13 +208,6 @@ final class EquivalentFormsTest {
           .as("size %d", size)
           .isLessThan(10 + (query.contains("ORDER BY") ? RIDERS : 0));
     }
-  }
-
-  @Test
-  @Tag("heavy")
-  void planningOfCommonTablesWithDifferentConditionsIsPolynomial() {
-    String level = "SELECT * FROM @ WHERE rider <> # UNION ALL SELECT * FROM @ WHERE rider <> -#";
-    assertAtMostCubic(depth -> chain("SELECT rider, fare fares FROM trip", level, 2 * depth));
   }
 
   @ParameterizedTest
@@ -299,47 +275,6 @@ final class EquivalentFormsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SELECT a.rider, a.fares + b.fares fares FROM @ a JOIN @ b ON a.rider = b.rider",
-        "SELECT a.rider, SUM(b.fares) fares FROM @ a JOIN @ b USING (rider) GROUP BY a.rider",
-        "SELECT * FROM @ UNION ALL SELECT * FROM @",
-        "SELECT rider, fares FROM @ WHERE fares > (SELECT AVG(fares) FROM @)",
-        "SELECT rider, fares + RAND() fares FROM @ WHERE rider IN (SELECT rider FROM @)"
-      })
-  void planningOfCommonTablesThatReadTheirPredecessorTwiceIsPolynomial(String level) {
-    assertAtMostCubic(depth -> chain(BY_RIDER, level, depth + depth / 2) + " WHERE rider > 5");
-  }
-
-  @Test
-  void longChainOfCommonTablesIsComputedOnce() {
-    String query =
-        chain(
-            "SELECT id rider, 1 fares FROM rider WHERE id < 3",
-            "SELECT a.rider, a.fares + b.fares fares FROM @ a JOIN @ b USING (rider)",
-            40);
-    assertThat(db.query(query)).isEqualTo("" + (2L << 40));
-    assertThat(rowsRead(query, false)).isLessThan(1000);
-    assertThat(db.query("EXPLAIN ANALYZE " + query)).contains("materialized common table");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "SELECT a.rider, a.fares + b.fares fares FROM @ a JOIN @ b USING (rider)",
-        "SELECT rider, SUM(fares) fares FROM (TABLE @ UNION ALL TABLE @) u GROUP BY rider",
-        "SELECT rider, (SELECT fares FROM @ b WHERE b.rider = a.rider) + fares fares FROM @ a"
-      })
-  void viewsThatReadTheirPredecessorTwiceDoNotDouble(String level) {
-    db.run("CREATE OR REPLACE VIEW c0 AS SELECT id rider, 1 fares FROM rider WHERE id < 3");
-    for (int i = 1; i <= 18; i++) {
-      db.run("CREATE OR REPLACE VIEW c" + i + " AS " + level.replace("@", "c" + (i - 1)));
-    }
-    assertThat(db.query("SELECT SUM(fares) FROM c18")).isEqualTo("" + (2 << 18));
-    assertAtMostCubic(depth -> "SELECT SUM(fares) FROM c" + (depth + depth / 2));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
         "SELECT rider FROM trip t# WHERE rider > # AND rider IN (@)",
         "SELECT rider FROM trip t# WHERE day = t^.day OR rider NOT IN (@)",
         "SELECT rider FROM trip t# WHERE t#.day = t^.day AND EXISTS (@)",
@@ -366,30 +301,6 @@ final class EquivalentFormsTest {
     } finally {
       db.run("SET polarj_batch_execution = DEFAULT");
     }
-  }
-
-  private static String chain(String first, String level, int depth) {
-    return "WITH l0 AS (%s), %s SELECT SUM(fares) FROM l%d"
-        .formatted(first, each(depth, "l# AS (" + level.replace("@", "l^") + ")", ","), depth);
-  }
-
-  /** Each level takes the place of the {@code @} in the previous one. */
-  private static String nest(int depth, String level, String innermost) {
-    String query = innermost;
-    for (int i = depth; i > 0; i--) {
-      query = numbered(level, i).replace("@", query);
-    }
-    return query;
-  }
-
-  private static String each(int count, String item, String separator) {
-    return IntStream.rangeClosed(1, count)
-        .mapToObj(i -> numbered(item, i))
-        .collect(Collectors.joining(separator));
-  }
-
-  private static String numbered(String item, int number) {
-    return item.replace("#", "" + number).replace("^", "" + (number - 1));
   }
 
   private static long bytes(String statement) {

@@ -15,6 +15,9 @@ public final class StoredCalls extends RexShuttle {
   private StoredCalls() {}
 
   public static boolean in(RelNode rel) {
+    if (rel instanceof ComputedTable table) {
+      return table.callsStoredFunction();
+    }
     StoredCalls search = new StoredCalls();
     rel.accept(search);
     for (RelNode input : rel.getInputs()) {

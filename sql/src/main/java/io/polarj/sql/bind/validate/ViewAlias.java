@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.api.LockMode;
 import io.polarj.engine.api.ReadMode;
+import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.metadata.account.Privileges;
 import io.polarj.sql.metadata.view.ViewDefinition;
 import io.polarj.sql.parse.ast.TableHints;
@@ -17,6 +18,7 @@ public final class ViewAlias extends SqlIdentifier {
   private final ViewDefinition view;
   private final Privileges caller;
   private final Privileges owner;
+  private final AccountName definer;
   private final TableModifiers modifiers;
 
   ViewAlias(
@@ -24,11 +26,13 @@ public final class ViewAlias extends SqlIdentifier {
       ViewDefinition view,
       Privileges caller,
       Privileges owner,
+      AccountName definer,
       TableModifiers modifiers) {
     super(alias, SqlParserPos.ZERO);
     this.view = view;
     this.caller = caller;
     this.owner = owner;
+    this.definer = definer;
     this.modifiers = modifiers;
   }
 
@@ -59,16 +63,27 @@ public final class ViewAlias extends SqlIdentifier {
   }
 
   ViewAlias renamed(String alias) {
-    return new ViewAlias(alias, view, caller, owner, modifiers);
+    return new ViewAlias(alias, view, caller, owner, definer, modifiers);
   }
 
-  /** References with equal uses have the same rows, unless the view runs as its invoker. */
+  /** The account as which the view runs, or null for that of the session. */
+  AccountName definer() {
+    return definer;
+  }
+
+  /** References with equal uses have the same rows. */
   public record Use(
-      ViewDefinition view, SqlNode asOf, ReadMode lock, LockMode programLock, TableHints hints) {}
+      ViewDefinition view,
+      AccountName definer,
+      SqlNode asOf,
+      ReadMode lock,
+      LockMode programLock,
+      TableHints hints) {}
 
   public Use use() {
     return new Use(
         view(),
+        definer,
         modifiers().asOf(),
         modifiers().lock(),
         modifiers().programLock(),

@@ -113,12 +113,7 @@ public final class ViewExpansion {
 
   /** The definer of the innermost open DEFINER view, or null if the caller's identity applies. */
   AccountName definer() {
-    return open.reversed().stream()
-        .map(ViewAlias::view)
-        .filter(view -> view.security() == ViewDefinition.Security.DEFINER)
-        .map(ViewDefinition::definer)
-        .findFirst()
-        .orElse(null);
+    return open.isEmpty() ? null : open.getLast().definer();
   }
 
   /** The expression of AS OF that applies to the innermost open view, or null. */
@@ -196,14 +191,14 @@ public final class ViewExpansion {
     if (used.size() > StatementLimits.MAX_QUERY_BLOCKS) {
       throw SqlError.STATEMENT_TOO_LARGE.with(StatementLimits.MAX_QUERY_BLOCKS, "query blocks");
     }
+    boolean asInvoker = view.security() == ViewDefinition.Security.INVOKER;
     ViewAlias alias =
         new ViewAlias(
             view.name(),
             view,
             privileges(),
-            view.security() == ViewDefinition.Security.INVOKER
-                ? privileges()
-                : definerPrivileges(view),
+            asInvoker ? privileges() : definerPrivileges(view),
+            asInvoker ? definer() : view.definer(),
             modifiers);
     List<SqlNode> operands = new ArrayList<>(List.of(query(name, alias, needed, rewriter), alias));
     view.columns().forEach(column -> operands.add(new SqlIdentifier(column, SqlParserPos.ZERO)));
@@ -213,8 +208,7 @@ public final class ViewExpansion {
   private SqlNode query(
       TableReference name, ViewAlias alias, List<Privilege> needed, SqlShuttle rewriter) {
     ViewDefinition view = alias.view();
-    boolean repeatable =
-        view.security() == ViewDefinition.Security.DEFINER && !changed.containsKey(name);
+    boolean repeatable = !changed.containsKey(name);
     int before = copies;
     copies += references(view) > 1 ? 1 : 0;
     SqlNode earlier = repeatable && !large.isEmpty() ? large.get(alias.use()) : null;

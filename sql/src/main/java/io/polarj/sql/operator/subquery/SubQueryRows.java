@@ -29,7 +29,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
 
   /** Applies {@code reduce} to the subquery's rows for this row. Null results are also cached. */
   Object value(Object[] row, EvalContext context, Function<RowSource, Object> reduce) {
-    Execution execution = (Execution) context.statement();
+    Execution execution = execution(context);
     for (int id : own) {
       execution.outerRow(id, row);
     }
@@ -49,6 +49,10 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
             return reduce.apply(rows);
           }
         });
+  }
+
+  private static Execution execution(EvalContext context) {
+    return (Execution) context.statement();
   }
 
   private HashKey outerValues(Execution execution) {
@@ -137,7 +141,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
         highest = value;
       }
     }
-    RowBuffer kept = new RowBuffer((Execution) context);
+    RowBuffer kept = new RowBuffer(execution(context));
     if (lowest != null) {
       kept.add(new Object[] {lowest});
       kept.add(new Object[] {highest});
@@ -148,13 +152,13 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return kept;
   }
 
-  private RowBuffer buffered(Object[] row, EvalContext context) {
+  RowBuffer buffered(Object[] row, EvalContext context) {
     return (RowBuffer)
         value(
             row,
             context,
             rows -> {
-              RowBuffer buffer = new RowBuffer((Execution) context);
+              RowBuffer buffer = new RowBuffer(execution(context));
               buffer.addAll(rows);
               return buffer;
             });
@@ -165,7 +169,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return (row, context) -> {
       KeySet set =
           (KeySet)
-              value(row, context, rows -> new KeySet(rows, NO_GROUPS, orders, (Execution) context));
+              value(row, context, rows -> new KeySet(rows, NO_GROUPS, orders, execution(context)));
       return set.contains(set.group(Execution.NO_ROW), values(operands, row, context));
     };
   }
@@ -188,7 +192,7 @@ public record SubQueryRows(PlanNode node, int slot, int[] own, int[][] read, boo
     return (row, context) -> {
       KeySet set =
           (KeySet)
-              value(row, context, rows -> new KeySet(rows, keyOrders, orders, (Execution) context));
+              value(row, context, rows -> new KeySet(rows, keyOrders, orders, execution(context)));
       int group = set.group(values(keys, row, context));
       if (operands.isEmpty() || group < 0) {
         return group < 0 ? 0L : 1L;

@@ -1,6 +1,6 @@
 package io.polarj.sql.plan.analysis;
 
-import io.polarj.sql.bind.rel.LateralJoin;
+import io.polarj.sql.bind.rel.FreeVariables;
 import io.polarj.sql.bind.rel.StoredCalls;
 import io.polarj.sql.expr.function.Volatility;
 import io.polarj.sql.metadata.program.ProgramOperator;
@@ -8,17 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexFieldAccess;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.sql.SqlKind;
@@ -163,7 +159,6 @@ public final class References {
 
     @Override
     public Void visitSubQuery(RexSubQuery node) {
-
       if (callsWithoutTables(node.rel)) {
         volatileFunction |=
             ((Project) node.rel)
@@ -189,44 +184,6 @@ public final class References {
 
   /** The correlation variables that the tree uses but does not set, with the fields used. */
   public static Map<Integer, ImmutableBitSet> freeVariables(RelNode rel) {
-    Map<Integer, ImmutableBitSet> free = new TreeMap<>();
-    for (RelNode input : rel.getInputs()) {
-      merge(free, freeVariables(input));
-    }
-    Map<Integer, ImmutableBitSet> own = new TreeMap<>();
-    List<RelNode> nested = new ArrayList<>();
-    rel.accept(
-        new RexShuttle() {
-          @Override
-          public RexNode visitFieldAccess(RexFieldAccess access) {
-            if (access.getReferenceExpr() instanceof RexCorrelVariable variable) {
-              own.merge(
-                  variable.id.getId(),
-                  ImmutableBitSet.of(access.getField().getIndex()),
-                  ImmutableBitSet::union);
-            }
-            return access;
-          }
-
-          @Override
-          public RexNode visitSubQuery(RexSubQuery subQuery) {
-            nested.add(subQuery.rel);
-            return super.visitSubQuery(subQuery);
-          }
-        });
-    nested.forEach(n -> merge(own, freeVariables(n)));
-    for (CorrelationId set : rel.getVariablesSet()) {
-      own.remove(set.getId());
-    }
-    merge(free, own);
-    if (rel instanceof LateralJoin join) {
-      free.remove(join.variable());
-    }
-    return free;
-  }
-
-  private static void merge(
-      Map<Integer, ImmutableBitSet> into, Map<Integer, ImmutableBitSet> from) {
-    from.forEach((id, accessed) -> into.merge(id, accessed, ImmutableBitSet::union));
+    return FreeVariables.of(rel);
   }
 }

@@ -24,13 +24,9 @@ public final class Subtree {
 
   /** The tables that the tree reads, except in subqueries. */
   public static Stream<PolarTable> tables(RelNode rel) {
-    return scans(rel).map(scan -> scan.getTable().unwrap(PolarTable.class));
-  }
-
-  public static Stream<TableScan> scans(RelNode rel) {
-    return rel instanceof TableScan scan
-        ? Stream.of(scan)
-        : rel.getInputs().stream().flatMap(Subtree::scans);
+    return leaves(rel)
+        .filter(TableScan.class::isInstance)
+        .map(scan -> scan.getTable().unwrap(PolarTable.class));
   }
 
   /** The subqueries in the tree's expressions, without those nested in them. */
@@ -48,10 +44,27 @@ public final class Subtree {
   public static boolean joinsTables(RelNode rel) {
     return switch (rel) {
       case TableScan _ -> true;
-      case Filter _, Project _, Join _ ->
-          rel.getInputs().stream().map(RelNode::stripped).allMatch(Subtree::joinsTables);
+      case Filter _, Project _, Join _ -> rel.getInputs().stream().allMatch(Subtree::joinsTables);
       default -> false;
     };
+  }
+
+  /**
+   * Like {@link #joinsTables}, but a {@link ComputedTable} counts too, since a key can narrow it.
+   */
+  public static boolean isSearchable(RelNode rel) {
+    return switch (rel) {
+      case TableScan _, ComputedTable _ -> true;
+      case Filter _, Project _, Join _ -> rel.getInputs().stream().allMatch(Subtree::isSearchable);
+      default -> false;
+    };
+  }
+
+  /** The operators that have no inputs, except in subqueries. */
+  public static Stream<RelNode> leaves(RelNode rel) {
+    return rel.getInputs().isEmpty()
+        ? Stream.of(rel)
+        : rel.getInputs().stream().flatMap(Subtree::leaves);
   }
 
   /** Whether the tree may be planned several times, and run for parts of its rows. */
@@ -76,6 +89,11 @@ public final class Subtree {
 
   public static boolean hasNoEffects(RexNode node) {
     return Volatility.of(node) != Volatility.VOLATILE && !StoredCalls.in(node);
+  }
+
+  /** Whether one run of the tree can serve the whole statement. */
+  public static boolean hasOneResult(RelNode rel) {
+    return References.freeVariables(rel).isEmpty() && hasNoEffects(rel);
   }
 
   private static boolean isRepeatable(References references) {

@@ -87,11 +87,13 @@ final class BatchJoins implements JoinOrder.Model<BatchJoins.Partial> {
         Objects.requireNonNull(
             new JoinOrder<>(graph, this, ImmutableBitSet.range(inputs.size())).cheapest(partials));
     List<RexNode> subQueries =
-        graph.conditions().stream().filter(c -> !LogicalRewrites.plain(c)).toList();
+        graph.conditions().stream()
+            .filter(c -> !LogicalRewrites.plain(c) && !planner.isConstant(c))
+            .toList();
     List<RexNode> last = plain(graph.afterJoin());
     Candidate rows =
         planner.filtered(best.rows, last.stream().filter(c -> !planner.isConstant(c)).toList());
-    List<RexNode> constants = last.stream().filter(planner::isConstant).toList();
+    List<RexNode> constants = graph.afterJoin().stream().filter(planner::isConstant).toList();
     return planner.onlyIf(constants, planner.withSubQueries(join, rows, subQueries));
   }
 

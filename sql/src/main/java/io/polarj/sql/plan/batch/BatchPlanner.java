@@ -17,6 +17,7 @@ import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.operator.order.RowOrder;
 import io.polarj.sql.plan.access.LevelPlanner;
 import io.polarj.sql.plan.analysis.Conditions;
+import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.RequiredFields;
 import io.polarj.sql.plan.estimate.DistinctValues;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -132,7 +134,8 @@ final class BatchPlanner {
   }
 
   boolean isConstant(RexNode condition) {
-    return LogicalRewrites.plain(condition) && level.fields(List.of(condition)).isEmpty();
+    References references = References.of(condition, Set.of());
+    return references.movable() && references.fields().isEmpty();
   }
 
   /** Reads the input only if the conditions hold. */

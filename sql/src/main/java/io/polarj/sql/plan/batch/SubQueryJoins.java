@@ -101,7 +101,8 @@ final class SubQueryJoins {
     boolean negated = condition.isA(SqlKind.NOT);
     RexNode positive = negated ? ((RexCall) condition).getOperands().getFirst() : condition;
     if (!(positive instanceof RexSubQuery query)
-        || !query.isA(Set.of(SqlKind.EXISTS, SqlKind.IN))) {
+        || !query.isA(Set.of(SqlKind.EXISTS, SqlKind.IN))
+        || planner.isConstant(query)) {
       return null;
     }
     Decorrelated inner = Decorrelated.forJoin(query);

@@ -44,7 +44,7 @@ record NestedPlan(Planned planned, int variable) {
     PlanContext context = planner.context();
     if (!context.rewrites()
         || !conditions.stream().allMatch(c -> LogicalRewrites.plain(c) && Subtree.allowsChoice(c))
-        || !(Subtree.joinsTables(input.rel())
+        || !(Subtree.isSearchable(input.rel())
             || (combinesTables(input.rel()) && context.feedback().isRepeatable()))
         || !Subtree.allowsChoice(input.rel())) {
       return null;
@@ -59,7 +59,8 @@ record NestedPlan(Planned planned, int variable) {
 
   private static Optional<NestedPlan> plan(
       LevelPlanner planner, JoinInput input, List<RexNode> conditions, RequiredFields needs) {
-    if (planner.context().memo().countVariant(Subtree.scans(input.rel()).toList()) > MAX_VARIANTS) {
+    if (planner.context().memo().countVariant(Subtree.leaves(input.rel()).toList())
+        > MAX_VARIANTS) {
       return Optional.empty();
     }
     Correlation correlation =
@@ -75,15 +76,16 @@ record NestedPlan(Planned planned, int variable) {
     return switch (rel) {
       case Project _, Filter _ -> combinesTables(rel.getInput(0));
       case Union _ ->
-          rel.getInputs().stream().allMatch(arm -> Subtree.joinsTables(arm) || combinesTables(arm));
+          rel.getInputs().stream()
+              .allMatch(arm -> Subtree.isSearchable(arm) || combinesTables(arm));
       case Aggregate groups ->
           groups.getGroupCount() > 0
-              && Subtree.joinsTables(groups.getInput())
+              && Subtree.isSearchable(groups.getInput())
               && groups.getAggCallList().stream()
                   .noneMatch(call -> Aggregates.roundsByOrder(call, groups.getInput()));
       case SharedRows shared -> shared.repeatable() && combinesTables(shared.getInput());
       case WindowRel window ->
-          Subtree.joinsTables(window.getInput())
+          Subtree.isSearchable(window.getInput())
               && window.calls().stream()
                   .noneMatch(call -> Aggregates.roundsByOrder(call.function(), window.getInput()));
       default -> false;

@@ -6,6 +6,7 @@ import io.polarj.sql.plan.analysis.Subtree;
 import io.polarj.sql.plan.analysis.TreeKey;
 import io.polarj.sql.plan.estimate.PlanContext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.Contexts;
@@ -65,9 +66,9 @@ public final class LogicalRewrites {
   private LogicalRewrites() {}
 
   /**
-   * Returns an equivalent tree with the same row order and fields. Each strategy for a subquery
-   * derives its tree anew. Equal trees with further subqueries get the same result, whose plans are
-   * then found in the memo.
+   * Returns an equivalent tree with the same row order and fields. The strategies for a subquery
+   * build separate but equal trees. If those contain further subqueries, they share one result, so
+   * that the memo finds its plans.
    */
   public static RelNode rewrite(RelNode rel, PlanContext context) {
     return Subtree.subQueries(rel).findAny().isEmpty()
@@ -118,7 +119,7 @@ public final class LogicalRewrites {
 
   /** Whether the condition is deterministic and its subqueries refer only to enclosing queries. */
   private static boolean independent(RexNode condition, Filter filter) {
-    Set<Integer> outer = new java.util.TreeSet<>();
+    Set<Integer> outer = new HashSet<>();
     condition.accept(
         new RexShuttle() {
           @Override
