@@ -191,9 +191,11 @@ final class MembershipPlanner {
   }
 
   private static boolean isSearchable(RelNode rel) {
-    return rel instanceof Union || rel instanceof Project || rel instanceof Filter
-        ? rel.getInputs().stream().allMatch(MembershipPlanner::isSearchable)
-        : Subtree.isSearchable(rel);
+    return switch (rel) {
+      case Union _, Project _, Filter _ ->
+          rel.getInputs().stream().allMatch(MembershipPlanner::isSearchable);
+      default -> Subtree.isSearchable(rel);
+    };
   }
 
   private RexNode call(SqlOperator operator, RexNode... arguments) {
