@@ -157,7 +157,7 @@ class AccessPathsTest {
           kind = 2;                                                5; |ref|kind|
           kind > 1.5e0;                                            5; |range|kind|
           tags = 5;                                                5; |ref|tags|
-          tags < 'b';                                              5; |range|tags|
+          tags > 2.5;                                              5; |range|tags|
           weight = 0.103;                                          0; Impossible WHERE
           weight > 1e9;                                            0; Impossible WHERE
           score = 500 AND note = 1 AND note = 2;                   0; Impossible WHERE

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Queries on both sides of a constant that selects an algorithm cost alike. {@link JoinSearchTest}
@@ -264,6 +265,29 @@ final class PlannerThresholdsTest {
     if (sweep.visible) {
       assertThat(plans).hasSizeGreaterThan(1);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 6, 7, 53})
+  void anIndexOnASetServesNumbersWhateverItsSize(int members) {
+    db.runAll(
+        "CREATE TABLE flags (id INT PRIMARY KEY, s SET(%s), KEY (s))"
+            .formatted(each(members, "'m#'", ",")),
+        "INSERT INTO flags SELECT id, IF(id < 9, id - 1, 4) FROM rider",
+        "INSERT INTO flags VALUES (0, NULL), (-1, (1 << %d) - 1)".formatted(members));
+    String largest = "" + ((1L << members) - 1);
+    for (String operator : List.of("=", "<", "<=", ">", ">=", "<>", "<=>")) {
+      for (String value :
+          List.of(
+              "-1", "-0.5", "0", "2.5", "3", "3e0", "7", "NULL", largest, largest + ".5", "1e30")) {
+        String query = "SELECT id FROM flags %s WHERE s %s %s ORDER BY id + 0";
+        assertThat(db.query(query.formatted("FORCE INDEX (s)", operator, value)))
+            .as("%s %s", operator, value)
+            .isEqualTo(db.query(query.formatted("IGNORE INDEX (s)", operator, value)));
+      }
+    }
+    assertThat(Work.of(db, "SELECT id FROM flags WHERE s = 3 OR s > 5").rows()).isLessThan(10);
+    db.run("DROP TABLE flags");
   }
 
   private static void assertAlike(int size, long before, long after, long negligible) {

@@ -25,7 +25,6 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -48,13 +47,16 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
   /** Numbers within this share of the tolerance are equal, however their difference is rounded. */
   private static final double SURELY_EQUAL = 0.99;
 
-  /** The values of a SET with more members are too many to compare each with a bound. */
-  private static final int MAX_ENUMERATED_SET_MEMBERS = 6;
+  /** A double holds every integer of this many bits. */
+  private static final int DOUBLE_BITS = 53;
 
   /** Whether the comparison orders the column's values as its index does. */
   public boolean usable() {
-    if (enumerated() && comparesNumbers()) {
-      return comparison.hashable() && !column.members().contains("") && hasDistinctNames();
+    if (!column.members().isEmpty() && comparesNumbers()) {
+      return comparison.hashable()
+          && (enumerated() || valueBits() <= DOUBLE_BITS)
+          && !column.members().contains("")
+          && hasDistinctNames();
     }
     return switch (comparison.domain()) {
       case EXACT -> MySqlTypes.isNumeric(column) || MySqlTypes.isTemporal(column);
@@ -88,13 +90,12 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
 
   /** Whether the index serves only equalities. A SET is ordered by its bits, not as text. */
   public boolean onlyEqualities() {
-    return column.kind() == TypeKind.SET && !enumerated();
+    return column.kind() == TypeKind.SET && !comparesNumbers();
   }
 
   /** Whether the matching keys are found by comparing each of the {@link #allValues}. */
   boolean enumerated() {
-    return column.kind() == TypeKind.ENUM
-        || (column.kind() == TypeKind.SET && column.members().size() <= MAX_ENUMERATED_SET_MEMBERS);
+    return column.kind() == TypeKind.ENUM;
   }
 
   private boolean comparesNumbers() {
@@ -104,11 +105,7 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
 
   /** The values of an {@link #enumerated} column, in index order. */
   List<String> allValues() {
-    return column.kind() == TypeKind.ENUM
-        ? names()
-        : LongStream.range(0, 1L << column.members().size())
-            .mapToObj(bits -> MemberMatch.of(bits, column).value())
-            .toList();
+    return names();
   }
 
   /** Compares one of the {@link #allValues} with an operand. */
@@ -143,7 +140,7 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
       case DOUBLE ->
           NumericTypes.isApproximate(column)
               ? comparison.hashable()
-              : enumerated() || MySqlTypes.digits(column) <= DOUBLE_DIGITS;
+              : !column.members().isEmpty() || MySqlTypes.digits(column) <= DOUBLE_DIGITS;
       default -> column.kind() != TypeKind.TIMESTAMP;
     };
   }
@@ -195,7 +192,10 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
   }
 
   private boolean unsigned() {
-    return column.unsigned() || column.kind() == TypeKind.BIT || column.kind() == TypeKind.YEAR;
+    return column.unsigned()
+        || column.kind() == TypeKind.BIT
+        || column.kind() == TypeKind.YEAR
+        || column.kind() == TypeKind.SET;
   }
 
   private int valueBits() {
@@ -206,6 +206,7 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
           case MEDIUMINT -> 24;
           case INT -> 32;
           case BIT -> column.length();
+          case SET -> column.members().size();
           default -> 64;
         };
     return unsigned() ? bits : bits - 1;
@@ -223,9 +224,13 @@ public record KeyConversion(ColumnType column, ComparisonType comparison) {
     if (!fits) {
       return low == (rounded.signum() > 0) ? NONE_MATCHES : UNBOUNDED;
     }
-    return new Limit(
-        decimal ? rounded : (Object) rounded.longValue(),
-        inclusive || rounded.compareTo(value) != 0);
+    Object stored =
+        switch (column.kind()) {
+          case DECIMAL -> rounded;
+          case SET -> MemberMatch.of(rounded.longValue(), column).value();
+          default -> rounded.longValue();
+        };
+    return new Limit(stored, inclusive || rounded.compareTo(value) != 0);
   }
 
   private Limit ofDouble(double value, boolean inclusive, boolean low) {
