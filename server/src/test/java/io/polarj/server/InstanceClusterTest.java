@@ -82,7 +82,9 @@ final class InstanceClusterTest {
   }
 
   private static SqlSession connect(int port, String user) throws SQLException {
-    return SqlSession.open("jdbc:mariadb://127.0.0.1:%d/?user=%s".formatted(port, user));
+    return SqlSession.open(
+        "jdbc:mariadb://127.0.0.1:%d/?user=%s&connectTimeout=%d"
+            .formatted(port, user, LongWait.LIMIT.toMillis()));
   }
 
   private String sql(String instance, String statements) {
