@@ -327,6 +327,16 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     locks.revokeAll("the replica stopped serving reads");
   }
 
+  /**
+   * Ends serving for good. No further redo will release the DDL locks, so an open transaction that
+   * met one would wait until its timeout. Call it on the apply thread.
+   */
+  public void retire() {
+    suspend();
+    abortReaders();
+    locks.install(List.of());
+  }
+
   /** Increases with each {@link #abortReaders}. */
   public long readerGeneration() {
     return readerGeneration;

@@ -24,6 +24,8 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.pfs.local.LocalFileSystem;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -325,6 +327,31 @@ class ReplicaEngineTest {
     } finally {
       t.rollback();
     }
+  }
+
+  @Test
+  void retiredReplicaKeepsNoDdlLockThatATransactionCouldWaitFor() {
+    List<Integer> locks = new ArrayList<>();
+    primary
+        .bounds()
+        .ddlBarrier(
+            new DdlBarrier() {
+              @Override
+              public LockState awaitLock(long lockId, long lsn, long timeoutNanos) {
+                catchUp();
+                locks.add(replica.metadataLocks().size());
+                replica.retire();
+                locks.add(replica.metadataLocks().size());
+                return LockState.GRANTED;
+              }
+
+              @Override
+              public void await(long lsn) {
+                // The replica has retired.
+              }
+            });
+    primary.dropIndex(SCHEMA, TABLE, "by_n", 1);
+    assertThat(locks).containsExactly(1, 0);
   }
 
   private void whenDdlIsDurable(Runnable action) {

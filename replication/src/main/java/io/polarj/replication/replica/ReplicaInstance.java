@@ -42,8 +42,7 @@ final class ReplicaInstance {
   }
 
   void retire() {
-    engine.suspend();
-    engine.abortReaders();
+    engine.retire();
     boolean unused;
     synchronized (this) {
       unused = !retired && users == 0;
