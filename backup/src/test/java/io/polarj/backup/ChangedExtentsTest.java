@@ -164,6 +164,7 @@ class ChangedExtentsTest {
         new BackupWriter.Options(0, false, false, false, false).withLostWrites(true);
     backUp();
     cluster.restart(Optional.of(target));
+    cluster.checkpoint(); // Otherwise the next backup may begin at a checkpoint of the first start.
     cluster.backUp(target, options);
     assertThat(cluster.backupOutput.toString()).contains("reading all pages", "lost writes");
     cluster.backUp(target, options);
