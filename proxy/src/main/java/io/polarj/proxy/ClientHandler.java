@@ -146,9 +146,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** As {@link #requestTick()}, for the timer's round with that number. */
+  /** As {@link #requestTick()}, for the timer's round with that number. Idle clients take turns. */
   void requestTick(long round) {
-    if (!idle || round % IDLE_TICK_INTERVAL == 0) {
+    if (!idle || (round + hashCode()) % IDLE_TICK_INTERVAL == 0) {
       requestTick();
     }
   }
@@ -202,6 +202,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   @Override
   public boolean linksClosed() {
     return links.isEmpty() && !client.isRegistered();
+  }
+
+  @Override
+  public boolean idle() {
+    return idle;
   }
 
   private void throttle() {

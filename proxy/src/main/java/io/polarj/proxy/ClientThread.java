@@ -1,7 +1,8 @@
 package io.polarj.proxy;
 
 import io.netty.channel.EventLoop;
-import io.polarj.sql.protocol.proxied.LinkServer;
+import io.polarj.sql.protocol.loop.ConnectionThreads;
+import io.polarj.sql.protocol.loop.MovableLoop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
  * therefore read, routed, executed and answered on one thread, whichever node runs it.
  *
  * <p>A long job must not hold up a KILL, a disconnect or another node's drain. Its thread is then
- * <em>replaced</em>: a new one takes over the loop, and the old one ends with its job. Thread-safe.
+ * <em>replaced</em>: a new one takes over the loop, and the old one leaves after its job. An idle
+ * client has no thread. Thread-safe.
  */
 final class ClientThread {
   private static final Logger LOG = LoggerFactory.getLogger(ClientThread.class);
@@ -27,6 +29,9 @@ final class ClientThread {
     boolean disconnected();
 
     boolean linksClosed();
+
+    /** Whether the session only waits for the client's next command. */
+    boolean idle();
   }
 
   private final MovableLoop loop = new MovableLoop();
@@ -48,26 +53,31 @@ final class ClientThread {
 
   /** Opens the client on the loop, and serves it until its connections have closed. */
   void start(Supplier<Client> open) {
-    LinkServer.THREADS
-        .newThread(() -> {
-          loop.enter();
-          try {
-            client = open.get();
-          } catch (RuntimeException | Error e) {
-            loop.terminate();
-            throw e;
-          }
-          drive();
-        })
-        .start();
+    ConnectionThreads.start(() -> {
+      loop.enter();
+      try {
+        client = open.get();
+      } catch (RuntimeException | Error e) {
+        loop.terminate();
+        throw e;
+      }
+      drive();
+    });
   }
 
   private void drive() {
     loop.enter();
+    long lastWorkNanos = System.nanoTime();
     while (!jobs.isEmpty() || !finished()) {
-      if (jobs.isEmpty()) {
-        loop.run();
-      } else if (!runJob(jobs.remove())) {
+      if (!jobs.isEmpty()) {
+        if (!runJob(jobs.remove())) {
+          return;
+        }
+        lastWorkNanos = System.nanoTime();
+      } else if (loop.run(MovableLoop.IDLE_NANOS)) {
+        lastWorkNanos = System.nanoTime();
+      } else if (System.nanoTime() - lastWorkNanos >= MovableLoop.IDLE_NANOS && client.idle()) {
+        loop.releaseThread(() -> !jobs.isEmpty() || client.disconnected(), this::drive);
         return;
       }
     }
@@ -164,7 +174,7 @@ final class ClientThread {
   private void replace(Thread busy) {
     if (busy != null && away.compareAndSet(busy, null)) {
       try {
-        LinkServer.THREADS.newThread(this::drive).start();
+        ConnectionThreads.start(this::drive);
       } catch (OutOfMemoryError e) {
         away.set(busy); // The next tick tries again.
         LOG.warn("the proxy cannot start a thread; raise the limit on threads", e);

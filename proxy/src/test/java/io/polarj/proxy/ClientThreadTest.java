@@ -25,6 +25,11 @@ class ClientThreadTest implements ClientThread.Client {
     return true;
   }
 
+  @Override
+  public boolean idle() {
+    return false;
+  }
+
   @BeforeEach
   void start() {
     thread.start(() -> this);
@@ -60,7 +65,7 @@ class ClientThreadTest implements ClientThread.Client {
   }
 
   @Test
-  void jobThatMeetsTwoTicksLosesTheLoopAndEndsItsThread() throws Exception {
+  void jobThatMeetsTwoTicksLosesTheLoop() throws Exception {
     Thread first = loopThread();
     CompletableFuture<Void> release = new CompletableFuture<>();
     CompletableFuture<Boolean> keptLoop =
@@ -75,7 +80,6 @@ class ClientThreadTest implements ClientThread.Client {
 
     release.complete(null);
     assertThat(keptLoop.get()).isFalse();
-    first.join();
   }
 
   @Test

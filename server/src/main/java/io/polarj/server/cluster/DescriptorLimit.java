@@ -11,8 +11,11 @@ import java.util.Optional;
  * process without free descriptors cannot even accept an administrator.
  */
 final class DescriptorLimit {
-  /** The socket, and the epoll, event and timer descriptors of the connection's loop. */
-  private static final int PER_CONNECTION = 4;
+  /** The epoll, event and timer descriptors that a connection has besides its socket. */
+  private static final int PER_BUSY_CONNECTION = 3;
+
+  /** A process is not expected to have more busy connections than this. */
+  private static final int MAX_BUSY = 4096;
 
   /** For libraries, disks, temporary files and the connections between roles. */
   private static final int RESERVED = 1024;
@@ -34,12 +37,12 @@ final class DescriptorLimit {
   }
 
   static Optional<String> warning(long limit, long maxConnections, int nodesPerProcess) {
-    long sockets = maxConnections + ConnectionSlots.maxPending(maxConnections);
-    long needed = RESERVED + PER_CONNECTION * sockets * nodesPerProcess;
+    long sockets = (maxConnections + ConnectionSlots.maxPending(maxConnections)) * nodesPerProcess;
+    long needed = RESERVED + sockets + PER_BUSY_CONNECTION * Math.min(sockets, MAX_BUSY);
     return limit >= needed
         ? Optional.empty()
         : Optional.of(
-            ("max.connections = %d needs up to %d open files, but the limit is %d. Raise it with"
+            ("max.connections = %d may need %d open files, but the limit is %d. Raise it with"
                     + " `ulimit -n` or systemd's LimitNOFILE, or lower max.connections.")
                 .formatted(maxConnections, needed, limit));
   }

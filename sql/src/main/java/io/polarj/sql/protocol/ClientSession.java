@@ -19,12 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class ClientSession {
   private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
 
-  /** The life of a session between its registration and its cleanup. */
-  public interface Body {
-    void run() throws PacketChannel.Closed;
-  }
-
-  /** A part of that life. Returns whether the session continues. */
+  /** A part of the life of a registered session. Returns whether the session continues. */
   public interface Step {
     boolean run() throws PacketChannel.Closed;
   }
@@ -49,14 +44,6 @@ public final class ClientSession {
 
   public Session session() {
     return session;
-  }
-
-  /** Runs the body of a registered session, then unregisters and closes the session. */
-  public void run(Body body) {
-    step(() -> {
-      body.run();
-      return false;
-    });
   }
 
   /** Runs a step of a registered session. Returns false if it has then closed the session. */

@@ -1,7 +1,6 @@
 package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
-import io.netty.channel.IoHandlerFactory;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.protocol.packet.PacketChannel;
@@ -12,77 +11,101 @@ import io.polarj.sql.session.move.MoveState;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Serves a direct client's connection for its whole lifetime, on the connection's thread. */
-final class Connection implements ServedConnection, Runnable {
+/** Serves a direct client's connection, which has a thread while it is busy. */
+final class Connection implements ServedConnection {
   private final Channel accepted;
-  private final IoHandlerFactory ioHandlers;
   private final ServerContext server;
   private final ClientSession client;
   private final Session session;
   private final OpenWork work = new OpenWork();
   private volatile boolean draining;
-  private volatile DirectPackets channel;
+  private volatile DirectPackets packets;
+  private CommandPhase commands;
+  private Runnable onEnd;
 
-  Connection(
-      Channel accepted, IoHandlerFactory ioHandlers, ServerContext server, boolean readOnly) {
+  Connection(Channel accepted, ServerContext server, boolean readOnly) {
     this.accepted = accepted;
-    this.ioHandlers = ioHandlers;
     this.server = server;
     client = new ClientSession(server, server.services().sessions().newConnectionId(), readOnly);
     session = client.session();
   }
 
-  @Override
-  public void run() {
-    DirectPackets packets;
+  /** Returns when the connection first becomes idle. Its last thread runs {@code whenEnded}. */
+  void run(Runnable whenEnded) {
+    onEnd = whenEnded;
     try {
-      packets = new DirectPackets(accepted, ioHandlers, server, session);
+      packets = new DirectPackets(accepted, server, session);
     } catch (RuntimeException e) {
       UnservedClients.refuse(accepted, e);
       session.close();
+      onEnd.run();
       return;
     }
-    channel = packets;
     server.services().sessions().add(session, packets::close);
+    serve();
+  }
+
+  private void serve() {
+    boolean idle = false;
     try {
-      client.run(() -> serve(packets));
+      do {
+        idle = commands != null && packets.releaseThreadIfIdle(idleTimeoutSeconds(), this::serve);
+      } while (!idle && client.step(commands == null ? this::logIn : this::answerCommand));
     } finally {
-      packets.shutDown();
+      if (!idle) {
+        end();
+      }
     }
   }
 
-  private void serve(DirectPackets packets) throws PacketChannel.Closed {
+  private void end() {
+    try {
+      packets.shutDown();
+    } finally {
+      onEnd.run();
+    }
+  }
+
+  private boolean logIn() throws PacketChannel.Closed {
     if (draining) {
       drain(DrainPhase.DRAIN);
     }
-    CommandPhase commands =
-        client.logIn(packets, new Handshake(packets, server, session, clientAddress()));
-    if (commands == null) {
-      return;
+    commands = client.logIn(packets, new Handshake(packets, server, session, clientAddress()));
+    return commands != null && continues();
+  }
+
+  private boolean answerCommand() throws PacketChannel.Closed {
+    Packet command = nextCommand();
+    work.open(true);
+    commands.answer(command);
+    if (session.statement().disconnectsBeforeReply() && !client.closed()) {
+      packets.close(); // The close that KILL has queued would come after the reply.
     }
-    while (!commands.ended()) {
-      Packet command = nextCommand(packets, commands);
-      work.open(true);
-      commands.answer(command);
-      if (session.statement().disconnectsBeforeReply() && !client.closed()) {
-        packets.close(); // The close that KILL has queued would come after the reply.
-      }
-      packets.flush();
-      work.open(session.placement().holdsNode());
-      if (commands.dumpRequested()) {
-        commands.dump(() -> draining);
-      }
+    packets.flush();
+    work.open(session.placement().holdsNode());
+    if (commands.dumpRequested()) {
+      commands.dump(() -> draining);
     }
-    client.endsInOrder();
+    return continues();
+  }
+
+  private boolean continues() {
+    if (commands.ended()) {
+      client.endsInOrder();
+      return false;
+    }
+    packets.prepareRead();
+    return true;
+  }
+
+  private long idleTimeoutSeconds() {
+    return client.idleTimeoutSeconds(session.transactions().open());
   }
 
   /** A driver reads the error of an idle timeout as the reply to its next command. */
-  private Packet nextCommand(DirectPackets packets, CommandPhase commands)
-      throws PacketChannel.Closed {
+  private Packet nextCommand() throws PacketChannel.Closed {
     try {
-      return packets.read(
-          client.idleTimeoutSeconds(session.transactions().open()),
-          session.variable(Variables.NET_READ_TIMEOUT));
+      return packets.read(idleTimeoutSeconds(), session.variable(Variables.NET_READ_TIMEOUT));
     } catch (PacketChannel.Idle e) {
       packets.writer().sequence(0);
       commands.fail(SqlError.CLIENT_INTERACTION_TIMEOUT.with());
@@ -114,7 +137,6 @@ final class Connection implements ServedConnection, Runnable {
   @Override
   public void drain(DrainPhase phase) {
     draining = true;
-    DirectPackets packets = channel;
     if (packets != null) {
       packets.closeWhen(() -> !session.placement().holdsNode());
     }

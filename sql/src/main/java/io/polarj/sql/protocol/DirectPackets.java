@@ -1,7 +1,6 @@
 package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
-import io.netty.channel.IoHandlerFactory;
 import io.polarj.sql.context.StatusCounter;
 import io.polarj.sql.memory.ConnectionMemory;
 import io.polarj.sql.protocol.packet.BlockingChannel;
@@ -38,8 +37,7 @@ final class DirectPackets implements PacketChannel {
 
   /** The calling thread becomes the owner. */
   @SuppressWarnings("FutureReturnValueIgnored") // A failed write reaches the pipeline.
-  DirectPackets(
-      Channel accepted, IoHandlerFactory ioHandlers, ServerContext server, Session session) {
+  DirectPackets(Channel accepted, ServerContext server, Session session) {
     this.statistics = session.statistics();
     this.memory = session.memory();
     this.readAhead = new ReadAhead(accepted, memory);
@@ -48,7 +46,6 @@ final class DirectPackets implements PacketChannel {
     io =
         new BlockingChannel<>(
             accepted,
-            ioHandlers,
             PacketFramer.Packet.class,
             packet -> packet.payload().release(),
             framer,
@@ -75,14 +72,25 @@ final class DirectPackets implements PacketChannel {
     writeTimeoutSeconds = netWriteTimeoutSeconds;
   }
 
-  @Override
-  public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
+  /** Waits until the client has taken most of the output. Unread replies would pile up. */
+  void prepareRead() {
     if (io.channel().isActive() && !io.channel().isWritable()) {
-      io.awaitWritable(writeTimeoutSeconds); // Otherwise short replies that are never read pile up.
+      io.awaitWritable(writeTimeoutSeconds);
     }
     if (compression != null) {
       compression.deliver();
     }
+  }
+
+  /** See {@link BlockingChannel#releaseThreadIfIdle}. Call it after {@link #prepareRead}. */
+  boolean releaseThreadIfIdle(long idleSeconds, Runnable resume) {
+    return io.releaseThreadIfIdle(
+        idleSeconds, () -> progress() != 0 || drained.getAsBoolean(), resume);
+  }
+
+  @Override
+  public PacketFramer.Packet read(long idleSeconds, long stallSeconds) throws Closed {
+    prepareRead();
     PacketFramer.Packet packet =
         io.read(idleSeconds, stallSeconds, this::progress, () -> drained.getAsBoolean());
     if (packet == null) {

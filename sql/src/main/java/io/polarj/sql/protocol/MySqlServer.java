@@ -2,7 +2,6 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
@@ -10,7 +9,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.AttributeKey;
 import io.polarj.platform.net.Listeners;
-import io.polarj.sql.protocol.ConnectionThreads.End;
+import io.polarj.sql.protocol.loop.ConnectionThreads;
 import io.polarj.sql.session.move.DrainPhase;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts MySQL clients and gives each a thread. The thread that starts the node calls {@link
- * #listen} and {@link #close}. Everything else runs on the accept thread or a connection's thread.
+ * Accepts MySQL clients. The thread that starts the node calls {@link #listen} and {@link #close}.
+ * Everything else runs on the accept thread or a connection's thread.
  */
 public final class MySqlServer implements AutoCloseable {
   /** On a channel from a trusted relay: the client's address, which selects its account. */
@@ -49,15 +48,19 @@ public final class MySqlServer implements AutoCloseable {
   /** Sessions get this long to suspend their transactions, even after the drain's limit. */
   private static final Duration SUSPEND_LIMIT = Duration.ofSeconds(1);
 
+  /** The end of a connection's work. */
+  private interface End {
+    /** Returns whether the work has ended within the limit. */
+    boolean await(Duration limit) throws InterruptedException;
+  }
+
   private final ServerContext context;
   private final boolean epoll = Epoll.isAvailable();
-  private final IoHandlerFactory ioHandlers =
-      epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   private final MultiThreadIoEventLoopGroup acceptLoop =
-      new MultiThreadIoEventLoopGroup(1, ioHandlers);
+      new MultiThreadIoEventLoopGroup(
+          1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   private final List<Channel> listening = new ArrayList<>();
   private final Map<ServedConnection, End> connections = new ConcurrentHashMap<>();
-  private final ConnectionThreads threads = new ConnectionThreads();
   private volatile boolean closing;
   private volatile boolean shedsWork;
 
@@ -101,18 +104,20 @@ public final class MySqlServer implements AutoCloseable {
     }
     accepted.config().setOption(ChannelOption.TCP_NODELAY, true);
     accepted.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    Connection connection = new Connection(accepted, ioHandlers, context, readOnly);
-    CountDownLatch ended = new CountDownLatch(1);
-    connections.put(connection, limit -> ended.await(limit.toNanos(), TimeUnit.NANOSECONDS));
-    threads.start(() -> run(connection, onClose), ended);
-  }
-
-  private void run(Connection connection, Runnable onClose) {
+    Connection connection = new Connection(accepted, context, readOnly);
+    Runnable unregister = register(connection).orElseThrow();
     try {
-      connection.run();
-    } finally {
-      connections.remove(connection);
-      onClose.run();
+      ConnectionThreads.start(() ->
+          connection.run(() -> {
+            try {
+              onClose.run();
+            } finally {
+              unregister.run();
+            }
+          }));
+    } catch (OutOfMemoryError e) {
+      unregister.run();
+      throw e;
     }
   }
 
@@ -303,7 +308,7 @@ public final class MySqlServer implements AutoCloseable {
     }
   }
 
-  /** Stops listening, ends all connections and waits for their threads. */
+  /** Stops listening, ends all connections and waits for them. */
   @Override
   public void close() {
     listening.forEach(server -> server.close().awaitUninterruptibly());
@@ -311,7 +316,6 @@ public final class MySqlServer implements AutoCloseable {
     if (!awaitEnd(connections.values(), CLOSE_LIMIT)) {
       LOG.warn("{} connections did not end in time", connections.size());
     }
-    threads.close();
     acceptLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 }

@@ -4,11 +4,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.EventLoop;
 import io.netty.util.ReferenceCountUtil;
+import io.polarj.sql.protocol.loop.MovableLoop;
 import io.polarj.sql.protocol.packet.PacketChannel.Closed;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -21,33 +23,37 @@ import org.slf4j.LoggerFactory;
  * waits for a message or for the peer to read. A statement therefore runs on the thread that read
  * it, and a slow client blocks only its own thread.
  *
- * <p>Owned by one thread; {@link #close} and {@link #wakeUp} are thread-safe.
+ * <p>Owned by one thread at a time; {@link #close} and {@link #wakeUp} are thread-safe.
  *
  * @param <M> the messages of the channel's decoder
  */
 public final class BlockingChannel<M> {
   private static final Logger LOG = LoggerFactory.getLogger(BlockingChannel.class);
+  private static final long SHUTDOWN_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long SHUTDOWN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Channel channel;
-  private final OwnedLoop loop;
+  private final MovableLoop loop;
   private final ArrayDeque<M> inbox = new ArrayDeque<>();
   private final Consumer<M> release;
   private Throwable failure;
   private boolean ended;
 
+  /** Whether the wait for the next message has begun, at {@link #waitStartNanos}. */
+  private boolean waiting;
+
+  private long waitStartNanos;
+
   /** Takes over an unregistered channel. The calling thread becomes the owner. */
   @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public BlockingChannel(
-      Channel channel,
-      IoHandlerFactory ioHandlers,
-      Class<M> type,
-      Consumer<M> release,
-      ChannelHandler... decoders) {
+      Channel channel, Class<M> type, Consumer<M> release, ChannelHandler... decoders) {
     this.channel = channel;
     this.release = release;
-    this.loop = new OwnedLoop(ioHandlers);
+    this.loop = new MovableLoop();
+    loop.enter();
     // In this order, because a relayed channel still refers to its previous loop.
-    loop.eventLoop().register(channel);
+    ((EventLoop) loop).register(channel);
     channel.pipeline().addLast(decoders).addLast(new Inbox(type));
   }
 
@@ -61,12 +67,48 @@ public final class BlockingChannel<M> {
   }
 
   /**
+   * Begins the wait of the next {@link #read}. Returns false once that would not wait any longer,
+   * or {@code stop} holds. Returns true if the channel stays idle: the caller then no longer owns
+   * it, and {@code resume} runs on the next owner's thread.
+   */
+  public boolean releaseThreadIfIdle(long timeoutSeconds, BooleanSupplier stop, Runnable resume) {
+    long start = System.nanoTime();
+    long deadline = beginWait(start) + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    BooleanSupplier due = () -> !inbox.isEmpty() || ended || stop.getAsBoolean();
+    for (long now = start; !due.getAsBoolean() && deadline - now > 0; now = System.nanoTime()) {
+      long untilIdle = start + MovableLoop.IDLE_NANOS - now;
+      if (untilIdle <= 0) {
+        Future<?> timeout = loop.schedule(() -> {}, deadline - now, TimeUnit.NANOSECONDS);
+        loop.releaseThread(
+            () -> due.getAsBoolean() || timeout.isDone(),
+            () -> {
+              timeout.cancel(false);
+              resume.run();
+            });
+        return true;
+      }
+      loop.run(Math.min(untilIdle, deadline - now));
+    }
+    return false;
+  }
+
+  private long beginWait(long now) {
+    if (!waiting) {
+      waiting = true;
+      waitStartNanos = now;
+    }
+    return waitStartNanos;
+  }
+
+  /**
    * The next message, or null once {@code stop} holds. If {@code stallSeconds} is positive, each
    * change of {@code progress} restarts the timeout with that value.
    */
   public M read(long idleSeconds, long stallSeconds, LongSupplier progress, BooleanSupplier stop)
       throws Closed {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(idleSeconds);
+    long start = waiting ? waitStartNanos : System.nanoTime();
+    waiting = false;
+    long deadline = start + TimeUnit.SECONDS.toNanos(idleSeconds);
     long seen = 0;
     while (!stop.getAsBoolean()) {
       M message = inbox.poll();
@@ -140,7 +182,7 @@ public final class BlockingChannel<M> {
   public void flush() {
     channel.flush();
     if (!channel.isWritable()) {
-      loop.runNow();
+      loop.run(0);
     }
   }
 
@@ -154,7 +196,7 @@ public final class BlockingChannel<M> {
 
   /** Whether the peer has disconnected and left nothing to read. Does not block. */
   public boolean abandoned() {
-    loop.runNow();
+    loop.run(0);
     return ended && inbox.isEmpty();
   }
 
@@ -169,11 +211,17 @@ public final class BlockingChannel<M> {
     channel.close();
   }
 
-  /** The owner's last call: closes the channel and ends the loop. */
+  /**
+   * The owner's last call: closes the channel, which takes a moment with TLS, and ends the loop.
+   */
   @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void shutDown() {
     channel.flush().close();
-    loop.shutDown(() -> !channel.isRegistered());
+    long deadline = System.nanoTime() + SHUTDOWN_LIMIT_NANOS;
+    while (channel.isRegistered() && System.nanoTime() - deadline < 0) {
+      loop.run(SHUTDOWN_POLL_NANOS);
+    }
+    loop.terminate();
     discardInbox();
   }
 

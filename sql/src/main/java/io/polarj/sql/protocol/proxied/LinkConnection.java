@@ -152,9 +152,12 @@ final class LinkConnection implements ServedConnection {
     return admitted;
   }
 
+  long timeoutSeconds() {
+    return session.variable(Variables.WAIT_TIMEOUT) + IDLE_MARGIN_SECONDS;
+  }
+
   private boolean serveFrame() throws PacketChannel.Closed {
-    long timeout = session.variable(Variables.WAIT_TIMEOUT) + IDLE_MARGIN_SECONDS;
-    switch (io.read(timeout, move::dismissed)) {
+    switch (io.read(timeoutSeconds(), move::dismissed)) {
       case null -> {
         leave();
         return false;

@@ -2,40 +2,26 @@ package io.polarj.sql.protocol.proxied;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.nio.NioIoHandler;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.platform.net.ConnectionFailures;
-import io.polarj.sql.lex.StatementLimits;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.link.LinkCodec;
 import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.loop.ConnectionThreads;
 import io.polarj.sql.protocol.packet.BlockingChannel;
 import java.util.List;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Serves a node's links from the proxy. One on a socket occupies a thread. A link asserts its
- * client's account and address, so the caller must accept only trusted peers. Thread-safe.
+ * Serves a node's links from the proxy. One on a socket has a thread while it is busy. A link
+ * asserts its client's account and address, so the caller must accept only trusted peers.
+ * Thread-safe.
  */
 public final class LinkServer {
-  /** Creates threads whose stacks suffice for any statement. */
-  public static final ThreadFactory THREADS =
-      Thread.ofPlatform()
-          .name("mysql-link-", 1)
-          .daemon(true)
-          .stackSize(StatementLimits.STACK_BYTES)
-          .factory();
-
   private static final ConnectionFailures FAILURES =
       new ConnectionFailures("serve a link from the proxy");
 
-  private final IoHandlerFactory ioHandlers =
-      Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   private final Supplier<MySqlServer> primary;
   private final Supplier<MySqlServer> replica;
   private final Supplier<LogPosition> commitPosition;
@@ -57,21 +43,19 @@ public final class LinkServer {
   public void serve(Channel accepted, List<ChannelHandler> security) {
     ChannelHandler[] decoders =
         Stream.concat(security.stream(), Stream.of(new LinkCodec())).toArray(ChannelHandler[]::new);
-    THREADS.newThread(() -> run(accepted, decoders)).start();
+    ConnectionThreads.start(() -> run(accepted, decoders));
   }
 
   private void run(Channel accepted, ChannelHandler[] decoders) {
     BlockingChannel<LinkFrame> io;
     try {
-      io =
-          new BlockingChannel<>(
-              accepted, ioHandlers, LinkFrame.class, LinkServer::release, decoders);
+      io = new BlockingChannel<>(accepted, LinkFrame.class, LinkServer::release, decoders);
     } catch (RuntimeException e) {
       FAILURES.report(e);
       accepted.unsafe().closeForcibly();
       return;
     }
-    run(new SocketLinkEnd(io));
+    drive(io, accept(new SocketLinkEnd(io)));
   }
 
   /** Releases the buffer of a frame from the proxy. */
@@ -86,10 +70,10 @@ public final class LinkServer {
     return new ServedLink(io, primary, replica, commitPosition);
   }
 
-  private void run(LinkEnd io) {
-    ServedLink link = accept(io);
-    while (link.step()) {
-      // Each step waits for its frame.
+  private static void drive(BlockingChannel<LinkFrame> io, ServedLink link) {
+    Runnable resume = () -> drive(io, link);
+    while (!io.releaseThreadIfIdle(link.timeoutSeconds(), link::dismissed, resume) && link.step()) {
+      // Each step handles a frame.
     }
   }
 }

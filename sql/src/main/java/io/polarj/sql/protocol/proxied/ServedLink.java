@@ -3,6 +3,7 @@ package io.polarj.sql.protocol.proxied;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.sql.protocol.MySqlServer;
 import io.polarj.sql.protocol.link.LinkFrame;
+import io.polarj.sql.protocol.loop.ConnectionThreads;
 import io.polarj.sql.protocol.packet.PacketChannel;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -10,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node's work for one link, in steps of one frame. It needs no thread between steps. One thread
- * at a time may use it, which must come from {@link LinkServer#THREADS}.
+ * at a time may use it, which must come from {@link ConnectionThreads}.
  */
 public final class ServedLink {
   private static final Logger LOG = LoggerFactory.getLogger(ServedLink.class);
@@ -38,6 +39,11 @@ public final class ServedLink {
   /** Whether a step is due without a frame, because the session must leave a draining node. */
   public boolean dismissed() {
     return connection != null && connection.dismissed();
+  }
+
+  /** How long the next step waits for its frame. */
+  long timeoutSeconds() {
+    return connection == null ? OPEN_TIMEOUT_SECONDS : connection.timeoutSeconds();
   }
 
   /** Waits for the next frame and handles it. Returns false once the link has ended. */

@@ -1,0 +1,129 @@
+package io.polarj.sql.protocol.loop;
+
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.IoRegistration;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandle;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import io.polarj.platform.net.ConnectionFailures;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches a loop during one period without a thread. A shared thread runs the loop's tasks and
+ * timers. It never reads a socket: the first event ends the period, and the loop's next thread
+ * handles it. Confined to the shared thread, except for {@link #start} and {@link #wakeUp}.
+ */
+@NullMarked
+final class IdleWatch implements MovableLoop.Host {
+  private static final int PROCESSORS_PER_THREAD = 8;
+  private static final ConnectionFailures FAILURES =
+      new ConnectionFailures("resume an idle connection");
+
+  private static final IoEventLoopGroup THREADS =
+      new MultiThreadIoEventLoopGroup(
+          Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_PER_THREAD),
+          new DefaultThreadFactory("idle-connections", true),
+          EpollIoHandler.newFactory());
+
+  private final IoEventLoop thread = THREADS.next();
+  private final MovableLoop loop;
+  private final BooleanSupplier needsThread;
+  private final Runnable resume;
+  private final AtomicBoolean runPending = new AtomicBoolean(true);
+  private @Nullable Future<?> timer;
+  private long timerDeadline = MovableLoop.NO_DEADLINE;
+  private boolean ended;
+
+  IdleWatch(MovableLoop loop, BooleanSupplier needsThread, Runnable resume) {
+    this.loop = loop;
+    this.needsThread = needsThread;
+    this.resume = resume;
+  }
+
+  /** Starts the shared threads while their descriptors are still available. */
+  static void startThreads() {
+    THREADS.forEach(thread -> thread.execute(() -> {}));
+  }
+
+  /** The loop must be detached, and no thread may be inside it. */
+  void start() {
+    thread.execute(() -> {
+      loop.enter();
+      loop.attachSockets();
+      run();
+    });
+  }
+
+  @Override
+  public void wakeUp() {
+    if (runPending.compareAndSet(false, true)) {
+      thread.execute(this::run);
+    }
+  }
+
+  private void run() {
+    if (ended) {
+      return;
+    }
+    runPending.set(false);
+    loop.enter();
+    loop.runDueTasks();
+    boolean busy = needsThread.getAsBoolean();
+    long deadline = loop.nextDeadline();
+    loop.leave();
+    if (busy) {
+      end();
+    } else if (deadline != timerDeadline) {
+      setTimer(deadline);
+    }
+  }
+
+  private void setTimer(long deadline) {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    timerDeadline = deadline;
+    timer =
+        deadline == MovableLoop.NO_DEADLINE
+            ? null
+            : thread.schedule(this::run, deadline - loop.ticker().nanoTime(), TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public IoRegistration register(EpollIoHandle handle)
+      throws ExecutionException, InterruptedException {
+    return thread.register(handle).get(); // It is complete, because this is the shared thread.
+  }
+
+  @Override
+  public boolean admitsEvent() {
+    end();
+    return false;
+  }
+
+  private void end() {
+    ended = true;
+    setTimer(MovableLoop.NO_DEADLINE);
+    loop.detachSockets();
+    resume();
+  }
+
+  /** Without descriptors or threads, the connection waits until another one becomes idle. */
+  private void resume() {
+    try {
+      loop.resumeOnOwnThread(resume);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      FAILURES.report(e);
+      var _ =
+          thread.schedule(this::resume, ConnectionFailures.PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+}
