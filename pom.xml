@@ -35,6 +35,7 @@
     <!-- Libraries: every version of the project stands here and nowhere else. -->
     <netty.version>4.2.18.Final</netty.version>
     <agrona.version>2.6.0</agrona.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <disni.version>2.0</disni.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jacoco.version>0.8.16</jacoco.version>
@@ -75,6 +76,7 @@
     <mariadb-client.version>3.5.11</mariadb-client.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <tpch.version>1.4</tpch.version>
+    <tpcds.version>1.7</tpcds.version>
     <postgresql-client.version>42.7.13</postgresql-client.version>
     <mysql-client.version>9.7.0</mysql-client.version>
     <!-- The newest major versions of both drivers, which the client tests run on as well. -->
@@ -127,6 +129,7 @@
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-verify-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.polarj</groupId><artifactId>polarj-verify</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
+      <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency>
         <groupId>com.ibm.disni</groupId><artifactId>disni</artifactId><version>${disni.version}</version>
         <exclusions>
@@ -194,6 +197,7 @@
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikaricp.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb-client.version}</version></dependency>
       <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version></dependency>
+      <dependency><groupId>io.trino.tpcds</groupId><artifactId>tpcds</artifactId><version>${tpcds.version}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql-client.version}</version></dependency>
       <dependency><groupId>org.locationtech.jts</groupId><artifactId>jts-core</artifactId><version>${jts.version}</version></dependency>

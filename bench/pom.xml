@@ -23,6 +23,10 @@
       <!-- Calcite decides the version of Guava. -->
       <exclusions><exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.trino.tpcds</groupId><artifactId>tpcds</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- A peer only: users supply the jar, and the package does not contain it. -->
     <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

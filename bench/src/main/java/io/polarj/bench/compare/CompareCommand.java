@@ -11,6 +11,7 @@ import io.polarj.bench.jdbc.Workload;
 import io.polarj.bench.spatial.SpatialWorkload;
 import io.polarj.bench.sysbench.SysbenchOptions;
 import io.polarj.bench.tpcc.TpccOptions;
+import io.polarj.bench.tpcds.TpcdsOptions;
 import io.polarj.bench.tpch.TpchOptions;
 import io.polarj.testbed.support.Arguments;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "oltp_point_select,oltp_read_only,oltp_read_write,oltp_write_only,tpcc",
       description =
-          "tpcc, tpch, events, large_table, everyday, spatial and any sysbench tests (default: ${DEFAULT-VALUE}).")
+          "tpcc, tpch, tpcds, events, large_table, everyday, spatial and any sysbench tests (default: ${DEFAULT-VALUE}).")
   private List<String> workloadNames;
 
   @Option(
@@ -126,6 +127,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Mixin private SysbenchOptions sysbench;
   @Mixin private TpccOptions tpcc;
   @Mixin private TpchOptions tpch;
+  @Mixin private TpcdsOptions tpcds;
   @Mixin private ClientOptions client;
 
   @Override
@@ -239,7 +241,7 @@ public final class CompareCommand implements Callable<Integer> {
       arguments.check(
           workloads.throughput().isEmpty()
               && workloads.timed().stream().allMatch(TimedWorkload::runsOnDuckDb),
-          "DuckDB runs only --workloads tpch and events");
+          "DuckDB runs only --workloads tpch, tpcds and events");
       arguments.check(!space, "--space cannot measure DuckDB");
     }
     arguments.check(
@@ -259,6 +261,7 @@ public final class CompareCommand implements Callable<Integer> {
         List.of(
             sysbench.largeTable(rows, arguments),
             tpch.workload(arguments),
+            tpcds.workload(tpch.scale(), workloadNames.contains("tpcds"), arguments),
             new EventsWorkload(events),
             new EverydayWorkload(orders),
             new SpatialWorkload(points));
@@ -271,9 +274,13 @@ public final class CompareCommand implements Callable<Integer> {
           names.contains(name),
           "--workloads: '" + name + "' is not one of " + String.join(", ", names));
     }
+    List<String> withCustomers =
+        Stream.of("tpcc", "tpch", "tpcds").filter(workloadNames::contains).toList();
     arguments.check(
-        !workloadNames.containsAll(List.of("tpcc", "tpch")),
-        "--workloads: tpcc and tpch use the same table names. Compare them separately.");
+        withCustomers.size() <= 1,
+        "--workloads: "
+            + String.join(" and ", withCustomers)
+            + " use the same table names. Compare them separately.");
     return new Selection(selected(available, Workload::name), selected(timed, TimedWorkload::name));
   }
 

@@ -32,7 +32,7 @@ final class TargetOptions {
       arity = "1..*",
       paramLabel = "NAME=URL",
       description =
-          "A server, for example polarj=jdbc:mariadb://127.0.0.1:3406/bench, or for tpch and events"
+          "A server, for example polarj=jdbc:mariadb://127.0.0.1:3406/bench, or for tpch, tpcds and events"
               + " duckdb=jdbc:duckdb:FILE. Ratios are relative to the first one.")
   private List<String> servers = new ArrayList<>();
 

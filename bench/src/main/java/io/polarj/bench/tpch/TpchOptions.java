@@ -12,7 +12,8 @@ public final class TpchOptions {
       names = "--scale",
       paramLabel = "FACTOR",
       defaultValue = "0.1",
-      description = "TPC-H scale factor, 0.01 to 100; 1 is about 1 GB (default: 0.1).")
+      description =
+          "Scale factor of TPC-H and TPC-DS, 0.01 to 100; 1 is about 1 GB (default: 0.1).")
   private double scale;
 
   @Option(
@@ -21,6 +22,10 @@ public final class TpchOptions {
       split = ",",
       description = "TPC-H queries to run (default: all 22).")
   private List<Integer> queries = IntStream.rangeClosed(1, Queries.COUNT).boxed().toList();
+
+  public double scale() {
+    return scale;
+  }
 
   public TimedWorkload workload(Arguments arguments) {
     arguments.check(scale >= 0.01 && scale <= 100, "--scale must be 0.01 to 100");

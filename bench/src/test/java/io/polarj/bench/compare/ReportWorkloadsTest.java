@@ -170,8 +170,17 @@ class ReportWorkloadsTest {
     assertRefused(download, duck, "--workloads=tpch");
     assertRefused(download, duck, "--duckdb-driver=" + directory.resolve("missing.jar"));
     assertRefused("is not DuckDB's JDBC driver", duck, "--duckdb-driver=" + otherFile);
-    assertRefused("only --workloads tpch and events", duck, driverOption());
+    assertRefused("only --workloads tpch, tpcds and events", duck, driverOption());
     assertRefused("only --workloads tpch", duck, driverOption(), "--workloads=tpch,spatial");
+    assertRefused("need each other", duck, driverOption(), "--workloads=tpcds");
+    assertRefused("need each other", UNUSED_SERVER, "--tpcds-queries=" + otherFile);
+    assertRefused(
+        "not a readable", UNUSED_SERVER, "--workloads=tpcds", "--tpcds-queries=" + directory);
+    assertRefused(
+        "two files are named",
+        UNUSED_SERVER,
+        "--workloads=tpcds",
+        "--tpcds-queries=" + otherFile + "," + otherFile);
     assertRefused("--space cannot", duck, driverOption(), "--workloads=tpch", "--space");
     assertRefused("not DuckDB", duck, driverOption(), "--writer=" + duck);
     assertRefused("no server is named 'ba'", UNUSED_SERVER, "--writer=b" + UNUSED_SERVER);
