@@ -13,6 +13,7 @@
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-logstore</artifactId></dependency>
     <dependency><groupId>io.polarj</groupId><artifactId>polarj-pfs</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
   </dependencies>
 </project>

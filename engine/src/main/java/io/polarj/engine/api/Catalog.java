@@ -40,7 +40,7 @@ public interface Catalog {
   /** The foreign keys that name this table as their parent. The table need not exist. */
   default List<Reference> referencesTo(ObjectName parent) {
     List<TableDef> children =
-        find(Reference.BY_PARENT, TableIndex.key(parent.schema(), parent.table()));
+        find(Reference.byParent(), TableIndex.key(parent.schema(), parent.table()));
     return children.isEmpty()
         ? List.of()
         : Reference.declaredBy(children.stream()).stream()

@@ -8,10 +8,16 @@ import java.util.stream.Stream;
 
 /** A foreign key together with the table that declares it. */
 public record Reference(TableDef child, ForeignKey key) {
-  static final TableIndex BY_PARENT =
+  private static final TableIndex BY_PARENT =
       table ->
           table.foreignKeys().stream()
               .map(key -> TableIndex.key(key.parentSchema(), key.parentTable()));
+
+  /** Finds tables by the {@link TableIndex#key} of a parent. */
+  @Internal
+  public static TableIndex byParent() {
+    return BY_PARENT;
+  }
 
   /** All foreign keys of these tables, in InnoDB's order of evaluation: by schema and key name. */
   public static List<Reference> declaredBy(Stream<TableDef> tables) {

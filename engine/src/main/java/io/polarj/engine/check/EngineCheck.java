@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
@@ -206,13 +205,12 @@ public final class EngineCheck {
     }
     dictionary.requireComplete();
     CatalogView view = dictionary.load();
-    Set<Long> reachable = view.reachableIds();
     for (StoredTable table : view.byId().values()) {
       String name = table.def().schema() + "." + table.def().name();
       StoredTable named = view.table(table.def().schema(), table.def().name());
-      if (PartitionName.of(table.def()) != null && !reachable.contains(table.id())) {
+      if (PartitionName.of(table.def()) != null && view.unreachableIds().contains(table.id())) {
         findings.add("table " + table.id() + " is not a partition of " + name);
-      } else if (!reachable.contains(table.id())) {
+      } else if (view.unreachableIds().contains(table.id())) {
         findings.add("tables " + table.id() + " and " + named.id() + " are both named " + name);
       }
       table.withLeafIds().stream()

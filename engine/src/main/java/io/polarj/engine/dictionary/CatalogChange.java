@@ -12,5 +12,5 @@ import java.util.SortedMap;
  * @param schemas all schemas with their collations, or null if none has changed
  * @param objects all catalog objects, in the same snapshot as before if none has changed
  */
-public record CatalogChange(
+record CatalogChange(
     Map<Long, StoredTable> tables, SortedMap<String, Collation> schemas, CatalogObjects objects) {}

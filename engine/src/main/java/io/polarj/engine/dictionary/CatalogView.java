@@ -2,80 +2,90 @@ package io.polarj.engine.dictionary;
 
 import io.polarj.engine.api.CatalogObjects;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.Reference;
+import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.Collation;
-import io.polarj.engine.schema.PartitionName;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.pcollections.OrderedPMap;
 
 /**
- * The dictionary's contents in memory. One thread at a time applies changes, at a cost that is
- * independent of the number of unchanged tables. Any thread may read. A change replaces each entry
- * atomically, so a name that exists before and after the change is never missing.
+ * The dictionary's contents at one catalog version. Immutable. The next version shares all that has
+ * not changed, so a change costs only the logarithm of the number of tables, and a promoted node
+ * continues from its replica's view without copying it.
  */
 public final class CatalogView {
-  private final Map<Long, StoredTable> byId = new ConcurrentHashMap<>();
-  private final Map<ObjectName, StoredTable> byName = new ConcurrentHashMap<>();
+  /** Every index costs memory, and time in each DDL statement. The oldest one is evicted. */
+  private static final int MAX_INDEXES = 32;
 
-  /** TRUNCATE and a copying ALTER briefly give two tables one name. The newer table has it. */
-  private final NavigableMap<ObjectName, NavigableSet<Long>> idsByName =
-      new ConcurrentSkipListMap<>();
+  /** Every write needs this index, so the first one after a promotion must not have to build it. */
+  private static final TableIndex PERMANENT_INDEX = Reference.byParent();
 
-  private volatile SortedMap<String, Collation> schemas = Collections.emptySortedMap();
-  private volatile CatalogObjects objects = CatalogObjects.NONE;
-  private final AtomicLong heapBytes = new AtomicLong();
+  public static final CatalogView EMPTY =
+      new CatalogView(
+          0,
+          StoredTables.NONE,
+          OrderedPMap.singleton(PERMANENT_INDEX, IndexedTables.empty(PERMANENT_INDEX)),
+          Collections.emptySortedMap(),
+          CatalogObjects.NONE,
+          0);
+
+  private final long version;
+  private final StoredTables tables;
+  private final OrderedPMap<TableIndex, IndexedTables> indexes;
+  private final SortedMap<String, Collation> schemas;
+  private final CatalogObjects objects;
+  private final long definitionBytes;
+
+  private CatalogView(
+      long version,
+      StoredTables tables,
+      OrderedPMap<TableIndex, IndexedTables> indexes,
+      SortedMap<String, Collation> schemas,
+      CatalogObjects objects,
+      long definitionBytes) {
+    this.version = version;
+    this.tables = tables;
+    this.indexes = indexes;
+    this.schemas = schemas;
+    this.objects = objects;
+    this.definitionBytes = definitionBytes;
+  }
+
+  long version() {
+    return version;
+  }
 
   /**
    * All stored tables, including those of partitions and those that a newer table with the same
    * name hides.
    */
-  public Map<Long, StoredTable> byId() {
-    return Collections.unmodifiableMap(byId);
+  public NavigableMap<Long, StoredTable> byId() {
+    return tables.byId();
   }
 
   /** The table, or null. */
   public StoredTable table(String schema, String name) {
-    return table(new ObjectName(schema, name));
+    return tables.named(new ObjectName(schema, name));
   }
 
-  StoredTable table(ObjectName name) {
-    return byName.get(name);
-  }
-
-  /** The ids of the tables that names resolve to, and of their leaves. */
-  public Set<Long> reachableIds() {
-    return byName.values().stream()
-        .flatMap(table -> table.withLeafIds().stream())
-        .collect(Collectors.toSet());
+  /** The ids of the tables that no name resolves to, and that are not the leaves of one. */
+  public Set<Long> unreachableIds() {
+    return tables.unreachableIds();
   }
 
   /** The tables of a schema, ordered by name. */
   Stream<StoredTable> tables(String schema) {
-    return namesIn(schema).keySet().stream().map(byName::get).filter(Objects::nonNull);
+    return tables.namedIn(schema);
   }
 
-  /** The ids of a schema's tables, including hidden ones. Only for the changing thread. */
+  /** The ids of a schema's tables, including hidden ones. */
   List<Long> idsIn(String schema) {
-    return namesIn(schema).values().stream()
-        .flatMap(Set::stream)
-        .flatMap(id -> byId.get(id).withLeafIds().stream())
-        .toList();
-  }
-
-  private Map<ObjectName, NavigableSet<Long>> namesIn(String schema) {
-    return idsByName.subMap(ObjectName.ofSchema(schema), ObjectName.ofSchema(schema + '\0'));
+    return tables.allIn(schema).flatMap(table -> table.withLeafIds().stream()).toList();
   }
 
   SortedMap<String, Collation> schemas() {
@@ -87,42 +97,57 @@ public final class CatalogView {
   }
 
   long heapBytes() {
-    return heapBytes.get() + CatalogSize.ofSchemas(schemas.size());
+    return definitionBytes + CatalogSize.ofSchemas(schemas.size());
   }
 
-  /** Applies a change and returns the names that may now refer to another definition. */
-  Set<ObjectName> apply(CatalogChange change) {
-    Set<ObjectName> names = new HashSet<>();
-    change
-        .tables()
-        .forEach((id, table) -> {
-          StoredTable old = table == null ? byId.remove(id) : byId.put(id, table);
-          heapBytes.addAndGet(CatalogSize.of(table) - CatalogSize.of(old));
-          if (old != null && PartitionName.of(old.def()) == null) {
-            names.add(ObjectName.of(old.def()));
-            idsByName.get(ObjectName.of(old.def())).remove(id);
-          }
-          if (table != null && PartitionName.of(table.def()) == null) {
-            names.add(ObjectName.of(table.def()));
-            idsByName.computeIfAbsent(ObjectName.of(table.def()), _ -> new TreeSet<>()).add(id);
-          }
-        });
-    names.forEach(this::resolve);
-    if (change.schemas() != null) {
-      schemas = change.schemas();
-    }
-    heapBytes.addAndGet(CatalogSize.growth(objects, change.objects()));
-    objects = change.objects();
-    return names;
+  boolean hasIndex(TableIndex index) {
+    return indexes.containsKey(index);
   }
 
-  private void resolve(ObjectName name) {
-    NavigableSet<Long> ids = idsByName.get(name);
-    if (ids.isEmpty()) {
-      idsByName.remove(name);
-      byName.remove(name);
-    } else {
-      byName.put(name, byId.get(ids.last()));
+  /** The tables with a key that starts with the prefix, by name. The view must have the index. */
+  Stream<StoredTable> find(TableIndex index, String prefix) {
+    return indexes.get(index).find(prefix).stream().map(tables::named);
+  }
+
+  /** Builds the index, unless the view has it. Later versions maintain it. */
+  CatalogView withIndex(TableIndex index) {
+    if (hasIndex(index)) {
+      return this;
     }
+    IndexedTables entries = IndexedTables.empty(index);
+    for (ObjectName name : tables.names()) {
+      entries = entries.with(name, tables.named(name));
+    }
+    OrderedPMap<TableIndex, IndexedTables> kept = indexes.plus(index, entries);
+    if (kept.size() > MAX_INDEXES) {
+      kept =
+          kept.minus(
+              kept.keySet().stream().filter(it -> it != PERMANENT_INDEX).findFirst().orElseThrow());
+    }
+    return new CatalogView(version, tables, kept, schemas, objects, definitionBytes);
+  }
+
+  CatalogView with(CatalogChange change, long newVersion) {
+    StoredTables nextTables = tables.with(change.tables());
+    Set<ObjectName> names = tables.namesChangedBy(change.tables());
+    OrderedPMap<TableIndex, IndexedTables> nextIndexes = indexes;
+    for (TableIndex index : indexes.keySet()) {
+      IndexedTables entries = indexes.get(index);
+      for (ObjectName name : names) {
+        entries = entries.with(name, nextTables.named(name));
+      }
+      nextIndexes = nextIndexes.plus(index, entries);
+    }
+    long growth = CatalogSize.growth(objects, change.objects());
+    for (long id : change.tables().keySet()) {
+      growth += CatalogSize.of(nextTables.byId().get(id)) - CatalogSize.of(byId().get(id));
+    }
+    return new CatalogView(
+        newVersion,
+        nextTables,
+        nextIndexes,
+        change.schemas() == null ? schemas : change.schemas(),
+        change.objects(),
+        definitionBytes + growth);
   }
 }

@@ -73,6 +73,7 @@ public final class Dictionary {
   private final AtomicLong oldestDropLsn = new AtomicLong();
 
   private LongSupplier wallMillis = () -> 0;
+  private Runnable beforeReserving = () -> {};
   private long version;
   private Consumer<Mtr> atCommitPoint;
 
@@ -153,8 +154,14 @@ public final class Dictionary {
     }
   }
 
+  /** Sets an action that completes the calls of {@link #skipId} before an id is reserved. */
+  public void beforeReserving(Runnable action) {
+    beforeReserving = action;
+  }
+
   /** Reserves ids and returns the first. Thread-safe. */
   public long reserveIds(int count) {
+    beforeReserving.run();
     long[] first = new long[1];
     tree.modify(
         key('N'),
@@ -176,9 +183,7 @@ public final class Dictionary {
 
   /** Reads all schemas, tables and objects into a new view. */
   public CatalogView load() {
-    CatalogView view = new CatalogView();
-    view.apply(read(everything(view), view));
-    return view;
+    return CatalogView.EMPTY.with(read(everything(CatalogView.EMPTY), CatalogView.EMPTY), version);
   }
 
   /** Notes a DICTIONARY record. A replica calls this for each record that it applies. */
@@ -208,9 +213,9 @@ public final class Dictionary {
     CatalogChange change = read(unpublished, catalog.view());
     List<Long> dropped =
         change.tables().keySet().stream()
-            .filter(id -> change.tables().get(id) == null && catalog.view().byId().containsKey(id))
+            .filter(id -> change.tables().get(id) == null && catalog.stored(id) != null)
             .toList();
-    dropped.forEach(id -> beforeDrop.accept(catalog.view().byId().get(id)));
+    dropped.forEach(id -> beforeDrop.accept(catalog.stored(id)));
     catalog.publish(change, newVersion);
     unpublished = new UnpublishedChanges();
     return dropped;

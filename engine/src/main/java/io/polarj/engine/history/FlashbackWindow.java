@@ -169,7 +169,7 @@ public abstract sealed class FlashbackWindow implements Flashback
 
   /** Throws unless the table's current trees can serve the snapshot. */
   private StoredTable storedAt(TableDef table, PastSnapshot snapshot) {
-    StoredTable stored = catalog.view().byId().get(table.id());
+    StoredTable stored = catalog.stored(table.id());
     if (stored == null || stored.def().version() != table.version()) {
       // DDL does not wait for a standby's readers, so the rows may be newer than the definition.
       throw new EngineException.TableChanged(ObjectName.of(table).toString());
@@ -188,7 +188,7 @@ public abstract sealed class FlashbackWindow implements Flashback
 
   @Override
   public Optional<Instant> oldestTime(TableDef table) {
-    StoredTable stored = catalog.view().byId().get(table.id());
+    StoredTable stored = catalog.stored(table.id());
     if (stored == null) {
       return Optional.empty();
     }

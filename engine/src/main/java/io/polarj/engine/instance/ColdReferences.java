@@ -2,6 +2,7 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.clock.ClockRows;
 import io.polarj.engine.dictionary.CatalogCache;
+import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.lsm.LsmTrees;
@@ -40,7 +41,7 @@ public final class ColdReferences {
 
   private final MetadataPages pages;
   private final Dictionary dictionary;
-  private final CatalogCache catalog = new CatalogCache();
+  private final CatalogCache catalog = new CatalogCache(CatalogView.EMPTY);
   private final Set<Long> changedIndexes = new HashSet<>();
 
   /** By index id. Null until the dictionary has been read. */

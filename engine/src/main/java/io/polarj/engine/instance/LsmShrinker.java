@@ -101,7 +101,7 @@ public final class LsmShrinker implements AutoCloseable {
   }
 
   private boolean isDue(TableFile file, SpaceUse earlier) {
-    StoredTable table = components.catalog.view().byId().get(file.tableId());
+    StoredTable table = components.catalog.stored(file.tableId());
     long minFreeBytes = sizes.memtableBytes() / 2;
     if (table == null || !isCandidate(table) || file.bytes() < minFreeBytes) {
       return false;

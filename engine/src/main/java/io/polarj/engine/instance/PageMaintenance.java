@@ -42,10 +42,8 @@ final class PageMaintenance {
     // A change buffer root of 0 is the header, which is a root anyway.
     roots.put(Tablespaces.DICTIONARY, List.of(SystemPages.DICTIONARY_ROOT, changeBufferRoot));
     roots.put(Tablespaces.UNDO, List.of(SystemPages.UNDO_DIRECTORY));
-    for (StoredTable table : catalog.byId().values()) {
-      if (reclaimer.searches(table.spaceId())) {
-        roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
-      }
+    for (StoredTable table : reclaimer.searched(catalog.byId())) {
+      roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
     }
     reclaimer.start(roots);
     freeQueue.start();

@@ -2,7 +2,7 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.api.TableChange;
-import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.LeafFloors;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.kernel.Kernel;
@@ -36,7 +36,7 @@ final class PreparedTable {
   private final PrimaryDdl ddl;
   private final Kernel kernel;
   private final TableRegistry tables;
-  private final CatalogView catalog;
+  private final CatalogCache catalog;
   private final TableChange change;
   private final StoredTable old;
   private final Partitioning partitioning;
@@ -60,7 +60,7 @@ final class PreparedTable {
       PrimaryDdl ddl,
       Kernel kernel,
       TableRegistry tables,
-      CatalogView catalog,
+      CatalogCache catalog,
       TableChange change,
       StoredTable old) {
     this.ddl = ddl;
@@ -80,7 +80,7 @@ final class PreparedTable {
     List<Long> kept = Partitioning.tableIds(change.definition());
     for (int leaf = 0; leaf < kept.size(); leaf++) {
       if (droppedLeaves.remove(kept.get(leaf))) {
-        prepareLeaf(leaf, catalog.byId().get(kept.get(leaf)));
+        prepareLeaf(leaf, catalog.stored(kept.get(leaf)));
       } else if (kept.get(leaf) != 0) {
         throw new IllegalArgumentException(
             "table " + kept.get(leaf) + " is not a leaf of " + change.table());
@@ -217,7 +217,7 @@ final class PreparedTable {
   private void moveRows(TableBuilds builds) {
     RowMover mover = builds.newMover(this::target, change.partitions().placement());
     for (long id : Partitioning.of(old.def()) == null ? Set.of(old.id()) : droppedLeaves) {
-      builds.move(mover, contentsOf(catalog.byId().get(id)), conversion());
+      builds.move(mover, contentsOf(catalog.stored(id)), conversion());
     }
   }
 
@@ -239,7 +239,7 @@ final class PreparedTable {
         .mapToObj(leaf ->
             changedLeaves.containsKey(leaf)
                 ? changedLeaves.get(leaf).contents()
-                : contentsOf(newLeaves.getOrDefault(leaf, catalog.byId().get(ids.get(leaf)))));
+                : contentsOf(newLeaves.getOrDefault(leaf, catalog.stored(ids.get(leaf)))));
   }
 
   TableChange.Contents contents() {
@@ -334,7 +334,7 @@ final class PreparedTable {
 
   /** After the commit, releases the old tables and the dropped indexes. */
   void releaseOld(DdlStatement statement) {
-    changes().forEach(each -> each.releaseOld(statement, catalog.byId().get(each.result().id())));
+    changes().forEach(each -> each.releaseOld(statement, catalog.stored(each.result().id())));
     deletedLeaves().forEach(tables::discard);
   }
 }

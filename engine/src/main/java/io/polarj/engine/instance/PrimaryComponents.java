@@ -47,9 +47,9 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.clock.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Assembles, starts and stops the components of a primary's engine, in dependency order. */
 final class PrimaryComponents {
@@ -84,8 +84,8 @@ final class PrimaryComponents {
   private final UnusedFiles unusedFiles;
   final StatisticsStore statistics;
 
-  /** The ids of the LSM tables that purge has yet to open. */
-  private final Queue<Long> unopenedLsmTables = new ConcurrentLinkedQueue<>();
+  /** The LSM tables that purge has yet to open. Its thread also does the search for them. */
+  private Iterator<StoredTable> unopenedLsmTables = Collections.emptyIterator();
 
   /** The dependencies of the kernel and of DDL that are created after them. */
   static final class Hooks implements CheckpointParticipant {
@@ -111,17 +111,23 @@ final class PrimaryComponents {
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
     RecoveredTransactions recovered = new RecoveredTransactions(clock);
+    RecoveredCatalog definitions = new RecoveredCatalog(warm.catalog());
     Kernel.Environment environment =
         new Kernel.Environment(
             hooks,
-            (_, endLsn, type, payload) -> recovered.logical(endLsn, type, payload),
+            (_, endLsn, type, payload) -> {
+              recovered.logical(endLsn, type, payload);
+              definitions.logical(endLsn, type, payload);
+            },
             () -> hooks.flushBound.lsn(),
             held ? STARTUP_REDO_HOLD : RedoRetention.NONE);
     Kernel kernel = Kernel.open(storage, config.kernel(), environment, warm);
     try {
       recovered.checkpoint(kernel.redo().checkpoint());
+      definitions.recovered(kernel.redo().checkpoint().lsn(), kernel.redo().recoveredLsn());
       PrimaryComponents components =
-          new PrimaryComponents(storage, config, held, kernel, hooks, recovered, clock);
+          new PrimaryComponents(
+              storage, config, held, kernel, hooks, recovered, definitions, clock);
       components.start(warm.headStart());
       return components;
     } catch (RuntimeException e) {
@@ -137,6 +143,7 @@ final class PrimaryComponents {
       Kernel kernel,
       Hooks hooks,
       RecoveredTransactions recovered,
+      RecoveredCatalog definitions,
       Clock hostClock) {
     fileSystem = storage.volume();
     spareSpace = new SpareSpace(kernel, storage);
@@ -160,8 +167,7 @@ final class PrimaryComponents {
     transactions = new Transactions(table, undo, segments, kernel, clock, recovered.receipts());
     receipts = new PrimaryReceipts(recovered.receipts(), kernel.redo());
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
-    catalog = new CatalogCache();
-    dictionary.publishAll(catalog, dictionary.version());
+    catalog = definitions.catalog(dictionary);
     RowHistory history = new RowHistory(this::tableById, table);
     transactions.rowChanges(history);
     purge = new Purge(transactions, history, kernel.threads());
@@ -211,17 +217,21 @@ final class PrimaryComponents {
                 () -> hooks.ddlBarrier));
     tableFiles = new TableFiles(kernel, lsm, lsmTrees, maintenance.freeQueue);
     unusedFiles = new UnusedFiles(kernel, dictionary, catalog, tables);
-    statistics = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
+    statistics = definitions.statistics(dictionary, kernel);
     hooks.transactions = transactions;
   }
 
   private void start(Duration headStart) {
     kernel.start(headStart);
     SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
+    if (headStart.isZero()) {
+      unusedFiles.removeOrphans();
+    }
     ForkMarker.consume(fileSystem, binlog::start);
-    catalog.view().byId().values().stream()
-        .filter(table -> IndexStructure.of(table.def()) == IndexStructure.LSM)
-        .forEach(table -> unopenedLsmTables.add(table.id()));
+    unopenedLsmTables =
+        catalog.view().byId().values().stream()
+            .filter(table -> IndexStructure.of(table.def()) == IndexStructure.LSM)
+            .iterator();
     purge.afterRound(() -> {
       releaseSpace();
       openLsmTables();
@@ -247,12 +257,13 @@ final class PrimaryComponents {
    * Only open trees are compacted and counted. Purge's thread can open a table without its lock.
    */
   private void openLsmTables() {
-    for (int i = 0; i < LSM_TABLES_PER_ROUND && !unopenedLsmTables.isEmpty(); i++) {
-      tableById(unopenedLsmTables.remove());
+    for (int i = 0; i < LSM_TABLES_PER_ROUND && unopenedLsmTables.hasNext(); i++) {
+      tableById(unopenedLsmTables.next().id());
     }
   }
 
   private void releaseSpace() {
+    unusedFiles.removeOrphans();
     unusedFiles.removeDropped(purge.readerBound());
     maintenance.afterPurge(transactions.segments());
     if (rollbacks.idle() && prepared.none() && suspended.none()) {
@@ -280,7 +291,7 @@ final class PrimaryComponents {
     if (open != null) {
       return open.data();
     }
-    StoredTable stored = catalog.view().byId().get(id);
+    StoredTable stored = catalog.stored(id);
     return stored == null ? null : tables.of(stored).data();
   }
 

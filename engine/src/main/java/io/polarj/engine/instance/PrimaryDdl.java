@@ -448,8 +448,7 @@ public final class PrimaryDdl implements DdlEngine {
           awaitBackgroundRollbacks(statement, waitSeconds);
           statement.runScan(() -> check.accept(new TableContents(tables.of(other).data())));
           statement.lock(List.of(name, otherName), MetadataMode.EXCLUSIVE);
-          StoredTable stored =
-              catalog.view().byId().get(Partitioning.tableIds(table.def()).get(leaf));
+          StoredTable stored = catalog.stored(Partitioning.tableIds(table.def()).get(leaf));
           PartitionExchange exchange = new PartitionExchange(table, leaf, stored, other);
           exchange.adjustCounters(tables);
           dictionary.floors().remove(stored.id()); // An ordinary table takes any row.
@@ -517,8 +516,7 @@ public final class PrimaryDdl implements DdlEngine {
     try (TableBuilds builds = new TableBuilds(kernel, transactions, statement, sortSpace, quiet)) {
       for (TableChange change : changes) {
         StoredTable old = require(change.table().schema(), change.table().table());
-        PreparedTable storage =
-            new PreparedTable(this, kernel, tables, catalog.view(), change, old);
+        PreparedTable storage = new PreparedTable(this, kernel, tables, catalog, change, old);
         prepared.put(ObjectName.of(change.definition()), storage);
         if (storage.movesRows()) {
           statement.lock(List.of(change.table()), MetadataMode.SHARED_NO_WRITE);

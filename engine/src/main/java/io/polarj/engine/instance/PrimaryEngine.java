@@ -139,7 +139,7 @@ public final class PrimaryEngine implements ForwardedDdl {
   }
 
   private Table open(StoredTable stored) {
-    return PartitionedTable.open(stored, tables, catalog.view(), dictionary().floors());
+    return PartitionedTable.open(stored, tables, catalog, dictionary().floors());
   }
 
   @Override

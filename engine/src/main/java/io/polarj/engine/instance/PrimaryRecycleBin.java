@@ -8,7 +8,7 @@ import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.RecycleBin;
 import io.polarj.engine.api.RowEvents;
 import io.polarj.engine.buffer.Tablespaces;
-import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.RecycledRows;
 import io.polarj.engine.dictionary.StoredTable;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class PrimaryRecycleBin implements RecycleBin {
   private final PrimaryDdl ddl;
   private final PrimaryComponents components;
-  private final CatalogView catalog;
+  private final CatalogCache catalog;
   private final Dictionary dictionary;
   private final AtomicLong lastMicros = new AtomicLong();
   private volatile Duration retention = Duration.ZERO;
@@ -47,7 +47,7 @@ final class PrimaryRecycleBin implements RecycleBin {
   PrimaryRecycleBin(PrimaryDdl ddl, PrimaryComponents components) {
     this.ddl = ddl;
     this.components = components;
-    catalog = components.catalog.view();
+    catalog = components.catalog;
     dictionary = components.dictionary;
     // New entries are the newest, even if this primary's clock is behind its predecessor's.
     BinEntry.all(components.catalog).forEach(entry -> lastMicros.set(entry.origin().micros()));
@@ -120,7 +120,7 @@ final class PrimaryRecycleBin implements RecycleBin {
   }
 
   private StoredTable stored(long id) {
-    return Objects.requireNonNull(catalog.byId().get(id));
+    return Objects.requireNonNull(catalog.stored(id));
   }
 
   @Override
@@ -134,7 +134,7 @@ final class PrimaryRecycleBin implements RecycleBin {
     try {
       return components.fileSystem.stat(path).size();
     } catch (IOException e) {
-      if (!catalog.byId().containsKey(tableId)) {
+      if (catalog.stored(tableId) == null) {
         return 0;
       }
       throw new EngineException.StorageFailure("the size of " + path + " cannot be read", e);

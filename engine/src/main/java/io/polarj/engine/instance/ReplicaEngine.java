@@ -22,12 +22,15 @@ import io.polarj.engine.changebuffer.ReplicaChangeBuffer;
 import io.polarj.engine.clock.ClockRows;
 import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.CatalogCache;
+import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
+import io.polarj.engine.dictionary.ReplicaCatalog;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.history.ReplicaWindow;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.kernel.ReplicaRedo;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
 import io.polarj.engine.lsm.LsmTrees;
@@ -115,6 +118,10 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private boolean dictionaryLoaded;
 
   private long futurePageReadsAtServe;
+
+  /** The newest catalog that is known to be exact, or null. */
+  private volatile ReplicaCatalog catalogForPromotion;
+
   private volatile long readerGeneration;
   private volatile boolean closed;
 
@@ -144,7 +151,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     byte[] state = kernel.startCheckpoint().payload();
     long newestCommitLsn = state.length > Long.BYTES ? LogicalPayload.field(state, 1) : 0;
     binlog = new ReplicaBinlog(kernel, transactions, dictionary, newestCommitLsn);
-    catalog = new CatalogCache();
+    catalog = new CatalogCache(CatalogView.EMPTY);
     lsmTrees =
         new LsmTrees(
             kernel,
@@ -257,6 +264,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     droppedTables.closeUnused();
     if (ready) {
       reloadChangedStatistics();
+      keepCatalogForPromotion();
     }
     binlog.releaseDroppedFiles();
     if (changedDdlLocks != null) {
@@ -269,6 +277,22 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private void reloadChangedStatistics() {
     analyzedTables.forEach(statistics::reload);
     analyzedTables.clear();
+  }
+
+  /** A page from beyond the applied LSN can have hidden rows of the dictionary from a read. */
+  private void keepCatalogForPromotion() {
+    if (kernel.futurePageReads() == futurePageReadsAtServe) {
+      catalogForPromotion =
+          new ReplicaCatalog(kernel.appliedLsn(), catalog.view(), statistics.summaries());
+    }
+  }
+
+  /**
+   * Lends pages, redo and the catalog to a primary. The replica must stay open until {@code
+   * release} runs.
+   */
+  public WarmStart warmStart(Runnable release) {
+    return kernel.warmStart(release).withCatalog(catalogForPromotion);
   }
 
   /** Whether the set of active transactions is known, which {@link #serve} requires. */
@@ -304,6 +328,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
       analyzedTables.clear();
       dictionaryLoaded = true;
     }
+    keepCatalogForPromotion();
     ready = true;
   }
 
@@ -502,7 +527,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, name);
     }
-    return PartitionedTable.open(stored, tables, catalog.view(), dictionary.floors());
+    return PartitionedTable.open(stored, tables, catalog, dictionary.floors());
   }
 
   @Override

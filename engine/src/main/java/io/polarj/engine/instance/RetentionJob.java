@@ -174,7 +174,7 @@ public final class RetentionJob implements AutoCloseable {
   private Set<Long> droppedTables() {
     return components.dictionary.dropped().stream()
         .map(Dictionary.Dropped::tableId)
-        .filter(id -> !components.catalog.view().byId().containsKey(id))
+        .filter(id -> components.catalog.stored(id) == null)
         .collect(Collectors.toSet());
   }
 

@@ -7,6 +7,7 @@ import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
+import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.table.TableRegistry;
 import io.polarj.pfs.file.FileStat;
 import io.polarj.pfs.file.FileSystem;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Removes the files and dictionary rows that dropped tables and interrupted DDL leave behind. */
 @NullMarked
@@ -27,6 +29,9 @@ final class UnusedFiles {
   private final CatalogCache catalog;
   private final TableRegistry tables;
 
+  /** The search for files without an owner, until it has run. */
+  private @Nullable Runnable orphanSearch;
+
   UnusedFiles(Kernel kernel, Dictionary dictionary, CatalogCache catalog, TableRegistry tables) {
     this.kernel = kernel;
     this.dictionary = dictionary;
@@ -36,39 +41,46 @@ final class UnusedFiles {
 
   /**
    * At startup, before any DDL: completes interrupted drops and removes the remains of interrupted
-   * creations.
+   * creations, apart from {@linkplain #removeOrphans their files}.
    */
-  void cleanUp(FileSystem fileSystem, PrimaryBinlog binlog) {
+  synchronized void cleanUp(FileSystem fileSystem, PrimaryBinlog binlog) {
     dictionary.finishSchemaDrops();
     dictionary.finishBatch();
     dictionary.publishChanges(catalog, dictionary.version());
     CatalogView view = catalog.view();
-    Set<Long> reachable = view.reachableIds();
     for (Dictionary.Dropped dropped : dictionary.dropped()) {
       StoredTable table = view.byId().get(dropped.tableId());
-      if (reachable.contains(dropped.tableId())) {
+      if (table != null && !view.unreachableIds().contains(table.id())) {
         dictionary.forgetDropped(dropped.tableId(), false);
       } else if (table == null && dropped.lsn() == Dictionary.Dropped.NOT_YET) {
         dictionary.noteDropped(dropped.tableId(), kernel.redo().newestLsn());
       }
     }
-    for (StoredTable table : view.byId().values()) {
-      if (!reachable.contains(table.id())) {
-        dictionary.removeTable(table.id());
-      }
-    }
-    removeOrphans(fileSystem, binlog, view);
+    view.unreachableIds().forEach(dictionary::removeTable);
+    Set<Long> others = new HashSet<>(binlog.spaceIds());
+    dictionary.dropped().forEach(entry -> others.add(entry.tableId()));
+    orphanSearch = () -> removeUnknown(fileSystem, view, others);
+    dictionary.beforeReserving(this::removeOrphans);
     // Publish again, in case a replica missed the record of the last change.
     dictionary.publishChanges(catalog, dictionary.version());
   }
 
-  private void removeOrphans(FileSystem fileSystem, PrimaryBinlog binlog, CatalogView view) {
-    Set<Long> known = new HashSet<>(binlog.spaceIds());
-    dictionary.dropped().forEach(entry -> known.add(entry.tableId()));
+  /**
+   * Removes the files that had no owner at the start, unless that is done. It lists all files, so a
+   * promotion leaves it to purge or to the first creation of a file.
+   */
+  synchronized void removeOrphans() {
+    if (orphanSearch != null) {
+      SpaceReserve.use(orphanSearch);
+      orphanSearch = null;
+    }
+  }
+
+  private void removeUnknown(FileSystem fileSystem, CatalogView view, Set<Long> others) {
     try {
       for (FileStat file : fileSystem.readdir("/data")) {
         long id = TableDefinitions.tableIdOf(file.name());
-        if (id >= Dictionary.FIRST_ID && !view.byId().containsKey(id) && !known.contains(id)) {
+        if (id >= Dictionary.FIRST_ID && !view.byId().containsKey(id) && !others.contains(id)) {
           dictionary.skipId(id);
           kernel.spaces().drop(Math.toIntExact(id));
         }
@@ -85,7 +97,7 @@ final class UnusedFiles {
   void removeDropped(long purgedLsn) {
     dictionary.droppedBelow(purgedLsn).stream()
         .map(Dictionary.Dropped::tableId)
-        .filter(id -> !catalog.view().byId().containsKey(id))
+        .filter(id -> catalog.stored(id) == null)
         .gather(Gatherers.windowFixed(FILES_PER_REMOVAL))
         .takeWhile(_ -> !kernel.redo().closing())
         .forEach(this::removeFiles);

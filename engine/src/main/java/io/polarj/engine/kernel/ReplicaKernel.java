@@ -238,9 +238,9 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     applied.dropBelow(lsn);
   }
 
-  @Override
+  /** Lends pages and redo to a primary. The replica must stay open until {@code release} runs. */
   public WarmStart warmStart(Runnable release) {
-    return new WarmStart(applied, new InheritedPages(pool, appliedLsn, release));
+    return new WarmStart(applied, new InheritedPages(pool, appliedLsn, release), null);
   }
 
   /** An upper bound on the number of pages that have pending redo. */

@@ -26,7 +26,4 @@ public interface ReplicaRedo {
    * started.
    */
   boolean matchesVolume();
-
-  /** Lends pages and redo to a primary. The replica must stay open until {@code release} runs. */
-  WarmStart warmStart(Runnable release);
 }

@@ -10,7 +10,7 @@ import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.codec.KeyCodec;
-import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.LeafFloors;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
@@ -73,13 +73,13 @@ public final class PartitionedTable implements Table {
 
   /** Opens any table. */
   public static Table open(
-      StoredTable stored, TableRegistry tables, CatalogView catalog, LeafFloors floors) {
+      StoredTable stored, TableRegistry tables, CatalogCache catalog, LeafFloors floors) {
     if (Partitioning.of(stored.def()) == null) {
       return tables.of(stored);
     }
     LongFunction<EngineTable> tablesById =
         id -> {
-          StoredTable leaf = catalog.byId().get(id);
+          StoredTable leaf = catalog.stored(id);
           return leaf == null ? tables.opened(id) : tables.of(leaf);
         };
     return new PartitionedTable(tables.of(stored), tablesById, floors, null, true, null);

@@ -19,12 +19,15 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,7 +96,18 @@ public final class PageReclaimer {
     }
   }
 
-  /** Whether {@link #start} needs the roots of the tablespace. */
+  /** The tables whose roots {@link #start} needs. The cost does not depend on the others. */
+  public <T> List<T> searched(NavigableMap<Long, T> bySpaceId) {
+    return Stream.concat(
+            listed.keySet().stream()
+                .filter(id -> id < firstSpaceId)
+                .map(id -> bySpaceId.get((long) id))
+                .filter(Objects::nonNull),
+            bySpaceId.tailMap((long) firstSpaceId).values().stream())
+        .toList();
+  }
+
+  /** Whether the tablespace may have leaked pages. */
   public boolean searches(int spaceId) {
     return spaceId >= firstSpaceId || listed.containsKey(spaceId);
   }

@@ -31,14 +31,15 @@ public final class AppliedRedo {
   /**
    * What recovery needs to know of the redo from its checkpoint to {@code endLsn}.
    *
-   * @param records in LSN order: those of files, timelines and current receipts, and for each kind
-   *     of transaction record the one with the highest id, even if it precedes the checkpoint
+   * @param records in LSN order: those of files, the dictionary, statistics, timelines and current
+   *     receipts, and for each kind of transaction record the one with the highest id, even if it
+   *     precedes the checkpoint
    * @param lastChanges the end LSN of each changed tablespace's last change
    */
   record Summary(long endLsn, List<Logical> records, Map<Integer, Long> lastChanges) {}
 
   private final PendingRedo pending;
-  private final Deque<Logical> filesAndTimelines = new ArrayDeque<>();
+  private final Deque<Logical> schemaAndTimelines = new ArrayDeque<>();
   private final Map<LogicalType, Logical> highestIds = new EnumMap<>(LogicalType.class);
   private final Long2LongHashMap lastChanges = new Long2LongHashMap(0);
 
@@ -77,7 +78,8 @@ public final class AppliedRedo {
 
   private void summarize(Logical record) {
     switch (record.type) {
-      case FILE_CREATE, FILE_DROP, TIMELINE -> filesAndTimelines.add(record);
+      case FILE_CREATE, FILE_DROP, DICTIONARY, STATISTICS, TIMELINE ->
+          schemaAndTimelines.add(record);
       case TRX_COMMIT, TRX_ROLLBACK, TRX_STATE ->
           highestIds.merge(record.type, record, (old, next) -> id(next) > id(old) ? next : old);
       case RECEIPT -> receipts.put(id(record), record);
@@ -85,7 +87,7 @@ public final class AppliedRedo {
         receiptState = record;
         receipts.clear();
       }
-      case DICTIONARY, FOREIGN, PURGE, DDL_LOCKS, STATISTICS, LSM_SHAPE, CHANGE_BUFFER -> {
+      case FOREIGN, PURGE, DDL_LOCKS, LSM_SHAPE, CHANGE_BUFFER -> {
         // They notify replicas. Recovery finds the same facts in pages.
       }
     }
@@ -103,8 +105,8 @@ public final class AppliedRedo {
       return;
     }
     trimmedLsn = keptLsn;
-    while (!filesAndTimelines.isEmpty() && filesAndTimelines.getFirst().endLsn <= keptLsn) {
-      filesAndTimelines.removeFirst();
+    while (!schemaAndTimelines.isEmpty() && schemaAndTimelines.getFirst().endLsn <= keptLsn) {
+      schemaAndTimelines.removeFirst();
     }
     for (long spaceId : List.copyOf(lastChanges.keySet())) {
       if (lastChanges.get(spaceId) <= keptLsn) {
@@ -121,7 +123,7 @@ public final class AppliedRedo {
       return new Summary(endLsn, List.of(), Map.of());
     }
     List<Logical> records = new ArrayList<>(highestIds.values());
-    filesAndTimelines.stream().filter(it -> it.endLsn > checkpointLsn).forEach(records::add);
+    schemaAndTimelines.stream().filter(it -> it.endLsn > checkpointLsn).forEach(records::add);
     if (receiptState != null) {
       records.add(receiptState);
     }

@@ -23,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.pcollections.PMap;
+import org.pcollections.TreePMap;
 
 /**
  * Keeps each table's statistics in two rows of the dictionary's tree: a summary, which is cached,
@@ -39,17 +41,17 @@ public final class StatisticsStore implements Statistics {
 
   private final BTree tree;
   private final Kernel kernel;
-  private final Map<Long, TableStatistics> summaries = new ConcurrentHashMap<>();
+  private final AtomicReference<PMap<Long, TableStatistics>> summaries =
+      new AtomicReference<>(TreePMap.empty());
 
   private StatisticsStore(BTree dictionary, Kernel kernel) {
     this.tree = dictionary;
     this.kernel = kernel;
   }
 
+  /** The store is empty until {@link #reloadAll} or {@link #adopt} is called. */
   public static StatisticsStore ofPrimary(BTree dictionary, Kernel kernel) {
-    StatisticsStore store = new StatisticsStore(dictionary, kernel);
-    store.reloadAll();
-    return store;
+    return new StatisticsStore(dictionary, kernel);
   }
 
   /** The store is empty until the thread that applies redo calls {@link #reloadAll}. */
@@ -68,25 +70,38 @@ public final class StatisticsStore implements Statistics {
       stored.put(
           ByteBuffer.wrap(rows.key()).getLong(1), StatisticsCodec.decodeSummary(rows.value()));
     }
-    summaries.keySet().retainAll(stored.keySet());
-    summaries.putAll(stored);
+    summaries.set(TreePMap.from(stored));
+  }
+
+  /** The current summaries by table id. Immutable. */
+  public PMap<Long, TableStatistics> summaries() {
+    return summaries.get();
+  }
+
+  /** Continues from the {@link #summaries} of another store on the same dictionary. */
+  public void adopt(PMap<Long, TableStatistics> others) {
+    summaries.set(others);
   }
 
   /** Reads a table's summary after its STATISTICS record has been applied. */
   public void reload(long tableId) {
     byte[] stored = tree.get(key(SUMMARY, tableId));
-    summaries.compute(
-        tableId, (_, _) -> stored == null ? null : StatisticsCodec.decodeSummary(stored));
+    cache(tableId, stored == null ? null : StatisticsCodec.decodeSummary(stored));
+  }
+
+  private void cache(long tableId, TableStatistics summary) {
+    summaries.updateAndGet(
+        all -> summary == null ? all.minus(tableId) : all.plus(tableId, summary));
   }
 
   @Override
   public TableStatistics of(TableDef table) {
-    return summaries.get(table.id());
+    return summaries().get(table.id());
   }
 
   @Override
   public TableStatistics of(Partition leaf) {
-    return summaries.get(leaf.tableId());
+    return summaries().get(leaf.tableId());
   }
 
   @Override
@@ -202,6 +217,6 @@ public final class StatisticsStore implements Statistics {
             mtr.logical(LogicalType.STATISTICS, LogicalPayload.of(tableId));
           }
         });
-    summaries.compute(tableId, (_, _) -> summary);
+    cache(tableId, summary);
   }
 }

@@ -4,18 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectKey;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.api.TableRename;
+import io.polarj.engine.api.Transaction;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.TreeCursor;
+import io.polarj.engine.buffer.FlushBound;
+import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.dictionary.CatalogCache;
+import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.pfs.file.OpenMode;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +36,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The catalog follows DDL by reading only the changed rows, on the primary and on a replica. */
+/**
+ * The catalog follows DDL by reading only the changed rows, on the primary, on a replica and in a
+ * promotion.
+ */
 class IncrementalCatalogTest {
   private static final List<String> SCHEMAS = List.of("a", "b");
   private static final TableIndex BY_NAME = table -> Stream.of(table.name());
@@ -143,7 +156,7 @@ class IncrementalCatalogTest {
       // Stops within the statement's redo first, as a replica may.
       replica.applyTo(random.nextLong(replica.appliedLsn(), end + 1));
       replica.applyTo(end);
-      CatalogCache loaded = new CatalogCache();
+      CatalogCache loaded = new CatalogCache(CatalogView.EMPTY);
       new Dictionary(primary.dictionary().tree(), 0).publishAll(loaded, 0);
       for (Catalog catalog : List.of(primary.catalog(), replica.catalog())) {
         assertThat(catalog.schemas()).as("step %d", step).isEqualTo(loaded.schemas());
@@ -152,6 +165,123 @@ class IncrementalCatalogTest {
         assertThat(catalog.find(BY_NAME, "t1"))
             .isEqualTo(tables(loaded).stream().filter(t -> t.name().startsWith("t1")).toList());
       }
+    }
+  }
+
+  /** The caller abandons the result. The old primary can continue, because the volume is a copy. */
+  private PrimaryEngine restart(WarmStart warm) {
+    return StoredDatabase.openHeld(
+        DatabaseStorage.onVolume(files.afterPowerLoss(new Random(1))), EngineConfig.small(), warm);
+  }
+
+  private void analyze(TableDef table) {
+    Transaction transaction = primary.begin(IsolationLevel.REPEATABLE_READ, true);
+    primary.statistics().analyze(primary.openTable(transaction, table.schema(), table.name()));
+    transaction.rollback();
+  }
+
+  private static List<Object> contents(PrimaryEngine engine) {
+    Catalog catalog = engine.catalog();
+    return List.of(
+        catalog.schemas(),
+        tables(catalog),
+        List.copyOf(engine.catalogCache().view().byId().keySet()),
+        catalog.objects().definitions(),
+        catalog.heapBytes(),
+        tables(catalog).stream()
+            .map(table -> String.valueOf(engine.statistics().of(table)))
+            .toList());
+  }
+
+  private void assertPromotionEqualsColdStart(String where) {
+    PrimaryEngine cold = restart(WarmStart.cold());
+    PrimaryEngine promoted = restart(replica.warmStart(() -> {}));
+    try {
+      assertThat(contents(promoted)).as(where).isEqualTo(contents(cold));
+    } finally {
+      cold.abandon();
+      promoted.abandon();
+    }
+  }
+
+  @Test
+  void promotedCatalogEqualsACompleteLoadWhereverTheReplicaHasStopped() {
+    Random random = new Random(31);
+    for (int round = 0; round < 25; round++) {
+      for (int step = 0; step < 4; step++) {
+        randomDdl(random);
+        tables(primary.catalog()).stream()
+            .filter(_ -> random.nextInt(6) == 0)
+            .forEach(this::analyze);
+      }
+      long end = flushLog();
+      replica.applyTo(random.nextLong(replica.appliedLsn(), end + 1));
+      // A suspended replica applies redo, and leaves its catalog as it is.
+      if (random.nextBoolean()) {
+        replica.suspend();
+        replica.applyTo(random.nextLong(replica.appliedLsn(), end + 1));
+      }
+
+      assertPromotionEqualsColdStart("round " + round);
+
+      replica.applyTo(end);
+      replica.serve();
+    }
+  }
+
+  @Test
+  void promotionLoadsTheCatalogIfTheReplicasIsBehindTheCheckpoint() {
+    create("a", "t");
+    primary.bounds().flushBound(FlushBound.NONE);
+    primary.kernel().flushAndCheckpoint();
+
+    assertPromotionEqualsColdStart("behind the checkpoint");
+  }
+
+  @Test
+  void promotionReadsOnlyTheTablesThatTheReplicaLacks() {
+    IntStream.range(0, 20).forEach(i -> create("a", "other" + i));
+    tables(primary.catalog()).forEach(this::analyze);
+    replica.applyTo(flushLog());
+    create("b", "late");
+    flushLog();
+
+    PrimaryEngine promoted = restart(replica.warmStart(() -> {}));
+    try {
+      assertThat(promoted.catalog().table("b", "late")).isNotNull();
+      assertThat(promoted.catalog().tables("a"))
+          .zipSatisfy(
+              replica.catalog().tables("a"),
+              (own, replicas) -> {
+                assertThat(own).isSameAs(replicas);
+                assertThat(promoted.statistics().of(own))
+                    .isNotNull()
+                    .isSameAs(replica.statistics().of(own));
+              });
+    } finally {
+      promoted.abandon();
+    }
+  }
+
+  /** The redo that reserved the file's id is lost, and the promotion has not listed the files. */
+  @Test
+  void firstCreationAfterAPromotionSkipsTheIdOfAnOrphanedFile() throws IOException {
+    create("a", "t");
+    replica.applyTo(flushLog());
+    int orphan = Math.toIntExact(primary.dictionary().reserveIds(0));
+    FaultyFileSystem copy = files.afterPowerLoss(new Random(1));
+    copy.open(Tablespaces.path(orphan), EnumSet.of(OpenMode.WRITE, OpenMode.CREATE)).close();
+
+    PrimaryEngine promoted =
+        StoredDatabase.openHeld(
+            DatabaseStorage.onVolume(copy), EngineConfig.small(), replica.warmStart(() -> {}));
+    try {
+      promoted.createTable(Fixture.table("u").withName("a", "u"));
+
+      assertThat(promoted.catalog().table("a", "u").id()).isGreaterThan(orphan);
+      assertThat(copy.exists(Tablespaces.path(orphan))).isFalse();
+    } finally {
+      promoted.abandon();
     }
   }
 

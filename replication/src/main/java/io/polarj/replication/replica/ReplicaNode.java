@@ -140,7 +140,7 @@ public final class ReplicaNode implements AutoCloseable {
     if (instance == null || !instance.engine().redo().matchesVolume() || !instance.acquire()) {
       return WarmStart.cold();
     }
-    return instance.engine().redo().warmStart(instance::release);
+    return instance.engine().warmStart(instance::release);
   }
 
   public long appliedLsn() {
