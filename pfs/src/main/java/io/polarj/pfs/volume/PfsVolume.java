@@ -12,8 +12,6 @@ import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SpaceStat;
 import io.polarj.pfs.volume.format.Anchor;
-import io.polarj.pfs.volume.format.MetadataObject.Extent;
-import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.fsck.Salvage;
@@ -21,12 +19,12 @@ import io.polarj.pfs.volume.journal.DataImages;
 import io.polarj.pfs.volume.journal.JournalWriter;
 import io.polarj.pfs.volume.lock.VolumeLock;
 import io.polarj.pfs.volume.meta.BlockMap;
-import io.polarj.pfs.volume.meta.InodeState;
 import io.polarj.pfs.volume.meta.Namespace;
 import io.polarj.platform.clock.Clock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -88,15 +86,14 @@ public final class PfsVolume implements FileSystem {
   /** Mounts a volume read-only. The mount follows the writer. */
   public static PfsVolume mountReadOnly(VolumeDevice device, Clock clock) throws IOException {
     DeviceIo io = new DeviceIo(device);
-    VolumeLoader loader = new VolumeLoader(io);
     long begun = clock.nanoTime();
-    VolumeLoader.Loaded loaded = loader.load();
+    VolumeLoader.Loaded loaded = new VolumeLoader(io).load();
     PfsVolume volume =
         new PfsVolume(
             io, clock, BlockQuarantine.QUARANTINE_NANOS, loaded.superBlock(), loaded.namespace());
     volume.lastPoll = new JournalPoll(begun, volume.metadata.restores());
     volume.metadata.inJournal(loaded.journal().data());
-    volume.follower = new JournalFollower(loader, loaded, volume.metadata, device);
+    volume.follower = new JournalFollower(io, loaded, volume.metadata);
     return volume;
   }
 
@@ -140,6 +137,47 @@ public final class PfsVolume implements FileSystem {
     PfsVolume volume =
         new PfsVolume(io, clock, quarantineNanos, loaded.superBlock(), loaded.namespace());
     volume.own(loaded, lock);
+    return volume;
+  }
+
+  /**
+   * Makes this read-only mount keep a second copy of the metadata from its next poll on, until
+   * {@link #mountSuccessor} uses it. Does not block.
+   */
+  public void prepareSuccessor() {
+    JournalFollower following = follower;
+    if (following == null) {
+      throw new IllegalStateException("this mount does not follow a writer");
+    }
+    following.keepSpare();
+  }
+
+  /**
+   * Like {@link #mountReadWrite}, for another device of this read-only mount's volume. After {@link
+   * #prepareSuccessor}, the time does not depend on the number of files. This mount remains a
+   * reader.
+   */
+  public PfsVolume mountSuccessor(VolumeDevice device, VolumeLock lock) throws IOException {
+    return mountSuccessor(device, lock, BlockQuarantine.QUARANTINE_NANOS);
+  }
+
+  PfsVolume mountSuccessor(VolumeDevice device, VolumeLock lock, long quarantineNanos)
+      throws IOException {
+    JournalFollower following = promotable();
+    checkOwned(device, lock);
+    Optional<VolumeLoader.Followed> followed;
+    synchronized (following) {
+      followed = following.handOver();
+    }
+    DeviceIo writerIo = new DeviceIo(device);
+    VolumeLoader.Loaded loaded =
+        followed.isEmpty() ? null : new VolumeLoader(writerIo).resume(followed.get()).orElse(null);
+    if (loaded == null) {
+      return mountReadWrite(device, lock, clock, quarantineNanos);
+    }
+    PfsVolume volume =
+        new PfsVolume(writerIo, clock, quarantineNanos, loaded.superBlock(), loaded.namespace());
+    volume.own(loaded, followed.get().metadata().blocks(), lock);
     return volume;
   }
 
@@ -193,17 +231,15 @@ public final class PfsVolume implements FileSystem {
 
   /** Becomes the writer, starting from the end of the loaded journal. */
   private void own(VolumeLoader.Loaded loaded, VolumeLock lock) throws IOException {
+    own(loaded, WriterMetadata.of(loaded.namespace(), loaded.slots()).blocks(), lock);
+  }
+
+  private void own(VolumeLoader.Loaded loaded, BlockMap map, VolumeLock lock) throws IOException {
+    map.startAt(loaded.anchor().highWaterMark());
     Mkfs.upgrade(io, loaded.superBlock());
     loaded.journal().data().place(io);
     Blocks blocks =
-        new Blocks(
-            io,
-            layout,
-            growth,
-            blockMap(loaded),
-            drained(loaded, lock),
-            lock.loop(),
-            quarantineNanos);
+        new Blocks(io, layout, growth, map, drained(loaded, lock), lock.loop(), quarantineNanos);
     JournalWriter journal =
         new JournalWriter(
             io,
@@ -236,33 +272,6 @@ public final class PfsVolume implements FileSystem {
     return last.drained()
         && loaded.journal().nextBatch() == last.firstBatch()
         && lock.epoch() == last.epoch() + 1;
-  }
-
-  private static BlockMap blockMap(VolumeLoader.Loaded loaded) throws IOException {
-    int count = loaded.superBlock().layout().blocksOf(loaded.namespace().volumeBytes());
-    BlockMap map = new BlockMap(count, Math.min(count, loaded.anchor().highWaterMark()));
-    for (SlotArea area : loaded.namespace().addedSlots()) {
-      if (!map.take(area.firstBlock(), area.blocks())) {
-        throw new PfsException(
-            Errno.EIO, "the volume's blocks cannot hold its metadata area " + area);
-      }
-    }
-    for (InodeState inode : loaded.namespace().inodes()) {
-      for (Extent extent : inode.map().extents()) {
-        if (!map.take(extent.volumeBlock(), extent.count())) {
-          throw new PfsException(
-              Errno.EIO,
-              "inode "
-                  + inode.id()
-                  + " claims blocks "
-                  + extent.volumeBlock()
-                  + "+"
-                  + extent.count()
-                  + " that belong to another file or lie outside the volume");
-        }
-      }
-    }
-    return map;
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +38,9 @@ final class VolumeLoader {
       Namespace namespace,
       SlotImages slots,
       JournalReader journal) {}
+
+  /** The metadata that a read-only mount has kept current, and the position that it has reached. */
+  record Followed(WriterMetadata metadata, Anchor anchor, long nextBatch, long epoch) {}
 
   private static final int ATTEMPTS = 20;
 
@@ -93,6 +97,33 @@ final class VolumeLoader {
         Errno.EAGAIN, "the writer truncated its journal faster than it could be read; try again");
   }
 
+  /**
+   * Loads the metadata without reading the slots, if the journal still ends where the read-only
+   * mount has stopped. No other writer may be active.
+   */
+  Optional<Loaded> resume(Followed followed) throws IOException {
+    SuperBlock superBlock = readSuperBlock();
+    List<Anchor> anchors = readAnchors(superBlock);
+    Anchor anchor = newest(anchors);
+    if (anchors.size() < 2 || !anchor.equals(followed.anchor())) {
+      return Optional.empty();
+    }
+    JournalReader journal = new JournalReader(io, superBlock, anchor);
+    SlotImages slots = followed.metadata().slots();
+    Namespace namespace = followed.metadata().namespace();
+    try {
+      journal.readAll(slots::replay); // marks the slots that the first checkpoint must write
+    } catch (MalformedMessageException _) {
+      return Optional.empty(); // A complete load reports the damage.
+    }
+    slots.raiseGeneration(anchor.version());
+    return journal.nextBatch() == followed.nextBatch()
+            && journal.epoch() == followed.epoch()
+            && namespace.restores() == io.device().restores()
+        ? Optional.of(new Loaded(superBlock, anchor, namespace, slots, journal))
+        : Optional.empty();
+  }
+
   SuperBlock readSuperBlock() throws IOException {
     try {
       SuperBlock superBlock = Mkfs.superBlock(io);
@@ -118,7 +149,7 @@ final class VolumeLoader {
     return newest(readAnchors(superBlock));
   }
 
-  private static Anchor newest(List<Anchor> anchors) throws PfsException {
+  static Anchor newest(List<Anchor> anchors) throws PfsException {
     return anchors.stream()
         .max(Comparator.comparingLong(Anchor::version))
         .orElseThrow(
@@ -126,7 +157,7 @@ final class VolumeLoader {
   }
 
   /** The anchors in the valid slots. */
-  private List<Anchor> readAnchors(SuperBlock superBlock) throws IOException {
+  List<Anchor> readAnchors(SuperBlock superBlock) throws IOException {
     List<Anchor> anchors = new ArrayList<>(2);
     for (int slot = 0; slot < 2; slot++) {
       byte[] bytes =

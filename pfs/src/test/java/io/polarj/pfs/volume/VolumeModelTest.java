@@ -2,6 +2,7 @@ package io.polarj.pfs.volume;
 
 import static io.polarj.pfs.volume.TestMounts.NEW;
 import static io.polarj.pfs.volume.TestMounts.formatted;
+import static io.polarj.pfs.volume.TestMounts.lock;
 import static io.polarj.pfs.volume.TestMounts.read;
 import static io.polarj.pfs.volume.TestMounts.reader;
 import static io.polarj.pfs.volume.TestMounts.writer;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares random operations with an in-memory model, under write failures, crashes at any write,
- * remounts and a following read-only mount. Use {@code -Dpolarj.seeds=N -Dpolarj.seed=FIRST} for
- * other seeds.
+ * and a following read-only mount, whose metadata each remount continues from if it can. Use {@code
+ * -Dpolarj.seeds=N -Dpolarj.seed=FIRST} for other seeds.
  */
 @Tag("heavy")
 @Tag("nightly")
@@ -44,6 +45,7 @@ final class VolumeModelTest {
   private RandomStream random;
   private MemoryVolumeDevice device;
   private PfsVolume fs;
+  private PfsVolume follower;
   private String tag;
   private boolean withLinks;
 
@@ -68,7 +70,8 @@ final class VolumeModelTest {
     model = new TreeMap<>();
     device = formatted(6 << 20, SMALL);
     fs = writer(device);
-    PfsVolume follower = reader(device);
+    follower = reader(device);
+    follower.prepareSuccessor();
     int deaths = 0;
     scheduleCrash();
     for (int i = 0; i < OPERATIONS; i++) {
@@ -111,7 +114,7 @@ final class VolumeModelTest {
         }
       }
       compare(fs);
-      if (i % 25 == 0) {
+      if (i % (seed % 2 == 0 ? 2 : 25) == 0) {
         follower.refresh();
         compare(follower);
       }
@@ -126,7 +129,8 @@ final class VolumeModelTest {
   private void remount() throws IOException {
     device = device.reopen(false);
     assertThat(Fsck.verify(device, false).findings()).as(tag + " after death").isEmpty();
-    fs = writer(device);
+    fs = follower.mountSuccessor(device, lock(device), 0);
+    follower.prepareSuccessor();
     scheduleCrash();
   }
 

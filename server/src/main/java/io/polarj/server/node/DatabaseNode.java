@@ -295,7 +295,8 @@ public final class DatabaseNode implements ClientAcceptor, AutoCloseable {
             node.loop(),
             node.settings(),
             granted,
-            ShortCircuit.forWriter(node.dataDirectory(), node.cluster(), node.settings()));
+            ShortCircuit.forWriter(node.dataDirectory(), node.cluster(), node.settings()),
+            replica.access());
     granted = null;
     times.ended("mount");
     try {

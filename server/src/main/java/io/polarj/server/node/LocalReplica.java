@@ -59,6 +59,7 @@ public final class LocalReplica {
     }
     String name = node.spec().name();
     VolumeAccess access = VolumeAccess.readOnly(name, node.cluster(), node.networks(), node.loop());
+    access.prepareSuccessor();
     ReplicaNode replica =
         ReplicaNode.start(
             access.storage(node.settings()),
@@ -174,6 +175,11 @@ public final class LocalReplica {
         Map.of("lag_millis", String.valueOf(status.lagMillis())));
   }
 
+  /** The read-only mount, if the replica runs. */
+  Optional<VolumeAccess> access() {
+    return Optional.ofNullable(running).map(Running::access);
+  }
+
   WarmStart warmStart() {
     WarmStart warm = running == null ? WarmStart.cold() : running.replica().warmStart();
     lent = warm.pages();
@@ -188,6 +194,7 @@ public final class LocalReplica {
   /** Takes back what the writer had borrowed. */
   void termEnded() {
     pinned = false;
+    access().ifPresent(VolumeAccess::prepareSuccessor);
     if (lent != null) {
       lent.close();
       lent = null;

@@ -107,6 +107,7 @@ public final class VolumeAccess implements AutoCloseable {
         client -> find(client, cluster),
         (_, _, _) -> null,
         () -> {},
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -134,13 +135,15 @@ public final class VolumeAccess implements AutoCloseable {
                     WriterLease.acquire(loop, client, volume.id(), name, true, onLost),
                     LIMIT),
             onLost,
+            Optional.empty(),
             Optional.empty())
         .growing(settings);
   }
 
   /**
    * Mounts the volume read-write under an epoch that the caller has just been granted. Writers wait
-   * meanwhile, so the mount uses the lease's open connections to PolarCtrl.
+   * meanwhile, so the mount uses the lease's open connections to PolarCtrl, and the metadata that
+   * this node's {@code reader} has {@linkplain #prepareSuccessor prepared}.
    */
   public static VolumeAccess readWrite(
       String name,
@@ -149,7 +152,8 @@ public final class VolumeAccess implements AutoCloseable {
       ThreadLoop loop,
       Settings settings,
       WriterLease lease,
-      Optional<ShortCircuitDevice.Options> shortCircuit) {
+      Optional<ShortCircuitDevice.Options> shortCircuit,
+      Optional<VolumeAccess> reader) {
     return open(
             name,
             cluster,
@@ -159,7 +163,8 @@ public final class VolumeAccess implements AutoCloseable {
             client -> find(client, cluster),
             (_, _, _) -> lease,
             () -> {},
-            shortCircuit)
+            shortCircuit,
+            reader)
         .growing(settings);
   }
 
@@ -170,6 +175,11 @@ public final class VolumeAccess implements AutoCloseable {
     String scope = cluster.instance().isLocal() ? "" : cluster.instance().scope();
     disks = new DiskHeadroom(client, scope, volume.replicas(), cluster.usesLog());
     return this;
+  }
+
+  /** Makes a read-only mount keep the metadata that this node needs if it is promoted. */
+  public void prepareSuccessor() {
+    mount.prepareSuccessor();
   }
 
   /** What limits a read-write volume apart from its present size. Does not block. */
@@ -196,7 +206,8 @@ public final class VolumeAccess implements AutoCloseable {
       Function<PolarCtrlClient, VolumeInfo> lookup,
       LeaseSource leases,
       Runnable onLost,
-      Optional<ShortCircuitDevice.Options> shortCircuit) {
+      Optional<ShortCircuitDevice.Options> shortCircuit,
+      Optional<VolumeAccess> reader) {
     ThreadLoop loop = shared == null ? networks.startLoop("polarswitch-" + name) : shared;
     Network network = networks.forNode(loop);
     PolarCtrlClient client =
@@ -229,7 +240,11 @@ public final class VolumeAccess implements AutoCloseable {
       PfsVolume mount;
       if (writer) {
         VolumeLock lock = lock(name, loop, client, volume, device, lease, onLost);
-        mount = PfsVolume.mountReadWrite(mounted, lock, SystemClock.INSTANCE).named(volume.name());
+        mount =
+            reader.isPresent()
+                ? reader.get().mount.mountSuccessor(mounted, lock)
+                : PfsVolume.mountReadWrite(mounted, lock, SystemClock.INSTANCE);
+        mount.named(volume.name());
         FileNews.publishChanges(mount, loop, client, volume.id());
       } else {
         mount = PfsVolume.mountReadOnly(mounted, SystemClock.INSTANCE);

@@ -28,6 +28,9 @@ public final class JournalReader {
   private long nextSector;
   private long epoch;
 
+  /** The writer that follows the last batch read, if {@link #continueWith} has named one. */
+  private long nextWriter;
+
   /** The position of the last batch read, or -1. */
   private long lastSector = -1;
 
@@ -55,6 +58,26 @@ public final class JournalReader {
     byte[] first = io.readBytes(offset(lastSector), VolumeLayout.SECTOR);
     return Batch.sectorsOf(first, superBlock.volumeId(), nextBatch - 1) > 0
         && Batch.epochIn(first) == epoch;
+  }
+
+  public boolean hasRead() {
+    return lastSector >= 0;
+  }
+
+  /** The epoch of the last batch read, or else of the anchor. */
+  public long epoch() {
+    return epoch;
+  }
+
+  /** The epoch of the next batch, or -1 if there is none. */
+  public long nextEpoch() throws IOException {
+    Batch batch = newest();
+    return batch == null ? -1 : batch.epoch();
+  }
+
+  /** Lets {@link #readSameWriter} read the batches of a later writer. */
+  public void continueWith(long laterEpoch) {
+    nextWriter = laterEpoch;
   }
 
   public long nextBatch() {
@@ -85,7 +108,7 @@ public final class JournalReader {
   public boolean readSameWriter(Consumer<Map<Integer, MetadataObject>> sink) throws IOException {
     ahead = NOTHING;
     Batch batch = newest();
-    while (batch != null && batch.epoch() == epoch) {
+    while (batch != null && batch.epoch() == Math.max(epoch, nextWriter)) {
       pass(batch, sink);
       batch = newest();
     }

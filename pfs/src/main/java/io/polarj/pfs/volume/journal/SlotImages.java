@@ -42,7 +42,7 @@ public final class SlotImages {
     this.generation = generation;
   }
 
-  /** Adds an object read from its slot at mount. */
+  /** Adds an object without marking its slot as dirty. */
   public void load(int objectNo, MetadataObject object) {
     put(objectNo, object);
   }
@@ -80,6 +80,11 @@ public final class SlotImages {
   /** The newest generation of any inode, including removed ones. */
   public long generation() {
     return generation;
+  }
+
+  /** Takes the bound of a later anchor. */
+  public void raiseGeneration(long bound) {
+    generation = Math.max(generation, bound);
   }
 
   /** Object 0. */

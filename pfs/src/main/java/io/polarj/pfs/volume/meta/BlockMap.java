@@ -9,7 +9,7 @@ import java.util.List;
  * next-fit, so that files grow in long runs. Not thread-safe.
  */
 public final class BlockMap {
-  private final BitSet taken;
+  private final BitSet taken = new BitSet();
   private int blocks;
   private int free;
   private int next;
@@ -17,17 +17,15 @@ public final class BlockMap {
   private int limit;
 
   /**
-   * {@code highWater} is the anchor's high-water mark, from which on no block was ever used. A
-   * block counts as never used only below the limit that {@link #highWaterLimit} has set and the
-   * anchor records, so that a used block never looks unused after a crash.
+   * Begins a writer's allocations. {@code mark} is the anchor's high-water mark, from which on no
+   * block was ever used. A block counts as never used only below the limit that {@link
+   * #highWaterLimit} has set and the anchor records, so that a used block never looks unused after
+   * a crash.
    */
-  public BlockMap(int blocks, int highWater) {
-    this.limit = highWater;
-    this.blocks = blocks;
-    this.taken = new BitSet();
-    this.free = blocks;
-    this.highWater = highWater;
-    this.next = 0;
+  public void startAt(int mark) {
+    limit = Math.min(blocks, mark);
+    highWater = Math.max(limit, taken.length());
+    next = 0;
   }
 
   /** A run of blocks. If {@code neverUsed}, they were never used and read as zeros. */

@@ -19,6 +19,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * All metadata objects of a mounted volume, with indexes of inodes by ID and entries by directory.
@@ -40,6 +44,10 @@ public final class Namespace {
   private MetadataObject[] objects;
   private final BitSet used = new BitSet();
   private final Map<Long, InodeState> inodes = new HashMap<>();
+
+  /** The IDs of the inodes that have no links or an unfinished truncation. */
+  private final Set<Long> unfinished = new TreeSet<>();
+
   private long generation;
   private volatile long volumeBytes;
   private int lowestFree = 1;
@@ -57,6 +65,15 @@ public final class Namespace {
   public MetadataObject object(int objectNo) {
     MetadataObject object = objects[objectNo];
     return object == null ? MetadataObject.FREE : object;
+  }
+
+  /** All objects in use, by number. */
+  public NavigableMap<Integer, MetadataObject> images() {
+    NavigableMap<Integer, MetadataObject> images = new TreeMap<>();
+    used.stream()
+        .filter(number -> objects[number] != null)
+        .forEach(number -> images.put(number, objects[number]));
+    return images;
   }
 
   public int objectCount() {
@@ -144,6 +161,7 @@ public final class Namespace {
     MetadataObject old = object(objectNo);
     if (old instanceof Inode was && !(image instanceof Inode is && is.id() == was.id())) {
       InodeState gone = inodes.remove(was.id());
+      unfinished.remove(was.id());
       if (gone != null) {
         usedBlocks -= gone.map().blocks();
         gone.remove();
@@ -159,6 +177,11 @@ public final class Namespace {
         throw new MalformedMessageException("inode " + inode.id() + " in object " + objectNo);
       }
       inodes.computeIfAbsent(inode.id(), id -> new InodeState(this, inode));
+      if (inode.links() == 0 || inode.truncating()) {
+        unfinished.add(inode.id());
+      } else {
+        unfinished.remove(inode.id());
+      }
     }
   }
 
@@ -290,7 +313,7 @@ public final class Namespace {
 
   /** The inodes without links, which were removed while open or left by a crash. */
   public List<InodeState> orphans() {
-    return inodes.values().stream().filter(inode -> inode.links() == 0).toList();
+    return unfinished.stream().map(inodes::get).filter(inode -> inode.links() == 0).toList();
   }
 
   public int freeObjects() {
@@ -299,7 +322,8 @@ public final class Namespace {
 
   /** The files with an unfinished truncation. */
   public List<InodeState> truncating() {
-    return inodes.values().stream()
+    return unfinished.stream()
+        .map(inodes::get)
         .filter(inode ->
             object(MetadataObject.objectOf(inode.id())) instanceof Inode image
                 && image.truncating())
