@@ -102,7 +102,8 @@ restart() { # HOST SIGNAL
 }
 
 options=(--dir "$directory" --port "$port")
-for setting in volume.size=1G chunk.size=256M disk.size=2G ${SETTINGS:-}; do
+for setting in volume.size=1G chunk.size=256M disk.size=2G buffer.pool.size=512M \
+  replica.buffer.pool.size=256M ${SETTINGS:-}; do
   options+=(--set "$setting")
 done
 "$first/bin/polarj" init "${options[@]}" h1=$subnet.1 h2=$subnet.2 h3=$subnet.3 >/dev/null

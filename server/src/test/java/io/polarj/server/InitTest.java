@@ -8,6 +8,7 @@ import io.polarj.server.backup.RestoredDatabase;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.TopologyFile;
@@ -18,6 +19,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,22 @@ final class InitTest {
     new KnownDisks(root.resolve("b"), ClusterIdentity.read(root.resolve("b"))).markKnown(101);
     assertThatThrownBy(new RestoredDatabase(root.resolve("b"))::requireUnused)
         .hasMessageContaining("is not empty");
+  }
+
+  @Test
+  void hostsOfANewClusterAreDedicatedAndAnOlderClusterKeepsItsSizes() throws IOException {
+    init(HOSTS).done();
+    init("d=127.0.0.4").done();
+    List<Path> bundles = Stream.of("a", "b", "c", "d").map(root::resolve).toList();
+    assertThat(bundles).allMatch(HostSizes::isDedicated);
+
+    for (Path bundle : bundles) {
+      HostSizes.remove(bundle);
+    }
+    init("e=127.0.0.5").done();
+
+    assertThat(bundles).noneMatch(HostSizes::isDedicated);
+    assertThat(HostSizes.isDedicated(root.resolve("e"))).isFalse();
   }
 
   @Test

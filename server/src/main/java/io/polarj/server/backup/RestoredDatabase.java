@@ -15,6 +15,7 @@ import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.CopyMarker;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
@@ -52,6 +53,7 @@ public final class RestoredDatabase {
   private static final Set<String> BUNDLE_ENTRIES =
       Set.of(
           TopologyFile.FILE,
+          HostSizes.FILE,
           ClusterIdentity.FILE,
           KnownDisks.DIRECTORY,
           "polarj.service",

@@ -33,7 +33,11 @@ public final class SourceSettings {
   /** {@code volumeBytes} is the volume's current size, which may exceed its initial one. */
   public static Map<String, String> of(Settings settings, long volumeBytes) {
     Map<String, String> values = new TreeMap<>();
-    KEPT.forEach(setting -> values.put(setting.name(), settings.text(setting)));
+    // Sizes that follow this host do not suit the one that restores the backup.
+    KEPT.stream()
+        .filter(setting ->
+            settings.isGiven(setting) || !settings.hostSizes().texts().containsKey(setting.name()))
+        .forEach(setting -> values.put(setting.name(), settings.text(setting)));
     values.put(VolumeKeys.VOLUME_SIZE.name(), String.valueOf(volumeBytes));
     // A restored cluster would otherwise remove its binary log. Release 0.2 knows none of these.
     if (settings.get(BinlogKeys.BINLOG)) {

@@ -7,6 +7,7 @@ import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.HostMemory;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.SupportedPlatform;
@@ -28,10 +29,20 @@ import org.slf4j.LoggerFactory;
  * that it can check locally before it changes the directory or starts a role.
  *
  * @param processes whether each role gets a process of its own
+ * @param dedicated whether the sizes follow the machine; empty to keep the directory's choice
  */
 public record ClusterStart(
-    Path data, TopologySource source, boolean processes, Optional<StandbySetup> standby) {
+    Path data,
+    TopologySource source,
+    boolean processes,
+    Optional<StandbySetup> standby,
+    Optional<Boolean> dedicated) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStart.class);
+
+  public ClusterStart(
+      Path data, TopologySource source, boolean processes, Optional<StandbySetup> standby) {
+    this(data, source, processes, standby, Optional.empty());
+  }
 
   /** A cluster of one host. */
   public ClusterStart(Path data, int readers, int port, boolean processes) {
@@ -48,6 +59,7 @@ public record ClusterStart(
     List<String> arguments = new ArrayList<>(List.of("up", "--data", data.toString()));
     arguments.addAll(source.arguments());
     arguments.add(processes ? "--processes" : "--no-processes");
+    dedicated.ifPresent(on -> arguments.add(on ? "--dedicated" : "--no-dedicated"));
     standby.ifPresent(
         setup -> arguments.addAll(List.of("--standby-of", setup.source().toString())));
     standby.filter(StandbySetup::reseed).ifPresent(_ -> arguments.add("--reseed"));
@@ -91,8 +103,20 @@ public record ClusterStart(
     }
   }
 
+  private boolean isDedicated() {
+    return dedicated.orElseGet(() -> HostSizes.isDedicated(data) || source.dedicatesHost(data));
+  }
+
+  private HostPlan sized(HostPlan plan) {
+    HostSizes sizes =
+        isDedicated()
+            ? new DedicatedSizes(plan, processes, Machine.of(plan)).choose()
+            : HostSizes.NONE;
+    return plan.withSettings(plan.settings().withHostSizes(sizes));
+  }
+
   private HostPlan configure() {
-    HostPlan plan = source.read(data);
+    HostPlan plan = sized(source.read(data));
     ClusterIdentity.requireMode(
         plan.cluster().mode(), plan.settings().get(VolumeKeys.STORAGE_MODE));
     plan.settings().warnings().forEach(LOG::warn);
@@ -122,6 +146,11 @@ public record ClusterStart(
         directory.restrictIfDedicated();
       }
       GeneratedCertificate.prepare(plan.settings(), previous == null);
+      if (isDedicated()) {
+        plan.settings().hostSizes().store(data);
+      } else {
+        HostSizes.remove(data);
+      }
       source.store(data);
       if (previous == null) {
         cluster.write(data);

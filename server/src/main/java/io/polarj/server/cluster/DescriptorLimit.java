@@ -27,13 +27,14 @@ final class DescriptorLimit {
     int nodes = plan.nodes().size();
     boolean servesClients = nodes > 0 || plan.runs(Host.Role.PROXY);
     return servesClients
-            && ManagementFactory.getOperatingSystemMXBean()
-                instanceof UnixOperatingSystemMXBean system
-        ? warning(
-            system.getMaxFileDescriptorCount(),
-            plan.settings().maxConnections(),
-            processes ? 1 : Math.max(1, nodes))
+        ? warning(current(), plan.settings().maxConnections(), processes ? 1 : Math.max(1, nodes))
         : Optional.empty();
+  }
+
+  static long current() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+        ? system.getMaxFileDescriptorCount()
+        : Long.MAX_VALUE;
   }
 
   static Optional<String> warning(long limit, long maxConnections, int nodesPerProcess) {

@@ -33,6 +33,11 @@ sealed interface HostPlan permits OneHostPlan, MultiHostPlan {
 
   Ports ports();
 
+  HostPlan withSettings(Settings other);
+
+  /** The hosts of the topology that this machine runs, including this one. */
+  int hostsOnMachine();
+
   default boolean runs(Host.Role role) {
     return cluster().hosts().self().runs(role);
   }

@@ -17,12 +17,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs one of several hosts, which start and stop in any order and use the same ports. */
 @NullMarked
 record MultiHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports ports)
     implements HostPlan {
+  @Override
+  public HostPlan withSettings(Settings other) {
+    return new MultiHostPlan(data, cluster, other, ports);
+  }
+
+  @Override
+  public int hostsOnMachine() {
+    return Math.max(
+        1,
+        (int)
+            Stream.of(Host.Role.values())
+                .flatMap(role -> cluster.hosts().running(role).stream())
+                .distinct()
+                .filter(Host::isOnThisMachine)
+                .count());
+  }
+
   @Override
   public boolean owns(String node) {
     return cluster.hosts().self().node().equals(node);

@@ -32,6 +32,16 @@ record OneHostPlan(Path data, ClusterIdentity cluster, Settings settings, Ports 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
 
   @Override
+  public HostPlan withSettings(Settings other) {
+    return new OneHostPlan(data, cluster, other, ports);
+  }
+
+  @Override
+  public int hostsOnMachine() {
+    return 1;
+  }
+
+  @Override
   public boolean owns(String node) {
     return true;
   }

@@ -2,6 +2,7 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.ProcessKeys;
 import io.polarj.server.config.Settings;
@@ -47,6 +48,11 @@ public abstract sealed class TopologySource {
 
   /** Reads and validates the configuration, and changes nothing. */
   abstract HostPlan read(Path data);
+
+  /** Whether this start dedicates the host although no option asks for it. */
+  boolean dedicatesHost(Path data) {
+    return false;
+  }
 
   /** Makes the options of a successful start the defaults of the next, unless a file holds them. */
   public void remember(Path data, boolean processes) throws IOException {}
@@ -124,6 +130,12 @@ public abstract sealed class TopologySource {
       new CtrlStoreChoice(data, cluster, settings).checkFailover();
       Ports ports = new Ports(settings.get(ClientKeys.MYSQL_HOST), cluster.primaryPort(), 1);
       return new MultiHostPlan(data, cluster, settings, ports);
+    }
+
+    /** A replaced host may belong to a cluster that has never sized itself. */
+    @Override
+    boolean dedicatesHost(Path data) {
+      return HostSizes.dedicatesNewHosts() && !replace && ClusterIdentity.hostName(data).isEmpty();
     }
 
     @Override

@@ -74,6 +74,13 @@ public final class UpCommand implements Callable<Integer> {
   private Boolean processes;
 
   @Option(
+      names = "--dedicated",
+      description =
+          "Size the caches, heaps and limits for a machine that runs nothing else (default: as last time; on for a new host of a topology).",
+      negatable = true)
+  private Boolean dedicated;
+
+  @Option(
       names = "--detach",
       description = "Run the cluster in the background, and return when it is ready to serve.")
   private boolean detach;
@@ -119,9 +126,13 @@ public final class UpCommand implements Callable<Integer> {
     }
     running.complete(cluster);
     remember(start);
+    Settings settings = Settings.read(data.path());
+    if (!settings.hostSizes().texts().isEmpty()) {
+      System.out.println("sized for a dedicated host; settings override these values:");
+      System.out.print(settings.hostSizes().lines("  "));
+    }
     cluster.endpoints().forEach(System.out::println);
-    System.out.println(
-        WebConsole.describe(ClusterIdentity.read(data.path()), Settings.read(data.path())));
+    System.out.println(WebConsole.describe(ClusterIdentity.read(data.path()), settings));
     standby.ifPresent(setup -> System.out.println(setup.awaitStreaming(data.path())));
     System.out.println(
         "ready; stop with "
@@ -146,10 +157,12 @@ public final class UpCommand implements Callable<Integer> {
       UpOptions last = UpOptions.read(data.path());
       return new ClusterStart(
           data.path(),
-          Objects.requireNonNullElse(readers, last.readers()),
-          Objects.requireNonNullElse(port, last.port()),
+          TopologySource.options(
+              Objects.requireNonNullElse(readers, last.readers()),
+              Objects.requireNonNullElse(port, last.port())),
           Objects.requireNonNullElse(processes, last.processes()),
-          standby);
+          standby,
+          Optional.ofNullable(dedicated));
     }
     for (String option : List.of("--readers", "--port")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -161,7 +174,11 @@ public final class UpCommand implements Callable<Integer> {
         TopologySource.file(
             data.path(), Optional.ofNullable(topology), Optional.ofNullable(host), replace);
     return new ClusterStart(
-        data.path(), source, Objects.requireNonNullElse(processes, true), standby);
+        data.path(),
+        source,
+        Objects.requireNonNullElse(processes, true),
+        standby,
+        Optional.ofNullable(dedicated));
   }
 
   private void remember(ClusterStart start) {

@@ -1,5 +1,8 @@
 package io.polarj.server.config;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
@@ -59,5 +62,19 @@ public record Host(
 
   public boolean ownsChunkServer(int node) {
     return node / NODES_PER_HOST == id;
+  }
+
+  /** Whether its address or its bind address belongs to this machine. */
+  public boolean isOnThisMachine() {
+    return isLocal(address) || isLocal(bind);
+  }
+
+  private static boolean isLocal(String address) {
+    try {
+      InetAddress ip = InetAddress.getByName(address);
+      return ip.isLoopbackAddress() || NetworkInterface.getByInetAddress(ip) != null;
+    } catch (IOException e) {
+      return false; // Another host's name need not resolve yet.
+    }
   }
 }

@@ -11,9 +11,11 @@ import org.jspecify.annotations.NullMarked;
 /** A cgroup's memory limit, and the default buffer pools and heaps that fit it. */
 @NullMarked
 public record MemoryLimit(long bytes) {
-  /** Present if the process has a limit and POLARJ_AUTO_SIZE is 1, as it is in the image. */
-  public static final Optional<MemoryLimit> CURRENT =
-      "1".equals(System.getenv("POLARJ_AUTO_SIZE")) ? ofCgroup() : Optional.empty();
+  /** The image sets this variable. */
+  static final boolean REQUESTED = "1".equals(System.getenv("POLARJ_AUTO_SIZE"));
+
+  /** Present if sizing is requested and the process has a limit. */
+  public static final Optional<MemoryLimit> CURRENT = REQUESTED ? ofCgroup() : Optional.empty();
 
   /** The heap of {@code bin/heap-options} and the JVM's own memory, unless the limit is small. */
   private static final long JVM_BYTES = 4L << 30;

@@ -20,8 +20,14 @@ final class SettingValues {
   private final Map<String, String> texts = new HashMap<>();
   private final Map<String, String> users = new TreeMap<>(Map.of("root", ""));
   private final List<String> warnings = new ArrayList<>();
+  private final HostSizes hostSizes;
 
   SettingValues(List<Assignment> all) {
+    this(all, HostSizes.NONE);
+  }
+
+  SettingValues(List<Assignment> all, HostSizes hostSizes) {
+    this.hostSizes = hostSizes;
     for (Assignment assignment : all) {
       Assignment earlier = assignments.put(canonical(assignment.key()), assignment);
       if (earlier != null) {
@@ -69,9 +75,9 @@ final class SettingValues {
   }
 
   String text(Setting<?> setting) {
-    String given = texts.get(setting.name());
-    return given != null
-        ? given
+    String chosen = texts.getOrDefault(setting.name(), hostSizes.texts().get(setting.name()));
+    return chosen != null
+        ? chosen
         : VolumeDefaults.text(setting, this).orElseGet(() -> ScaledDefaults.text(setting, this));
   }
 
@@ -93,6 +99,10 @@ final class SettingValues {
                   other.name(),
                   text(other)));
     }
+  }
+
+  HostSizes hostSizes() {
+    return hostSizes;
   }
 
   List<Assignment> assignments() {

@@ -54,7 +54,7 @@ public final class Settings {
   private Settings(SettingValues values, List<String> warnings, Optional<Path> dataDirectory) {
     this.dataDirectory = dataDirectory;
     this.values = values;
-    this.warnings = Stream.concat(warnings.stream(), scheduleWarnings()).toList();
+    this.warnings = Stream.concat(warnings.stream(), scheduleWarnings()).distinct().toList();
     // PolarCtrl rounds the size up to a larger default chunk size.
     long unit = values.isGiven(VolumeKeys.CHUNK_SIZE) ? chunkBytes() : 1L << 30;
     values.require(
@@ -188,7 +188,10 @@ public final class Settings {
       warnIfReadableByOthers(security.get().resolve(SecurityDirectory.SECRETS_FILE), warnings);
       values = new SettingValues(SecurityDirectory.merge(security.get(), configured));
     }
-    return new Settings(values, warnings, Optional.of(dataDirectory));
+    return new Settings(
+        new SettingValues(values.assignments(), HostSizes.read(dataDirectory)),
+        warnings,
+        Optional.of(dataDirectory));
   }
 
   static void warnIfReadableByOthers(Path file, List<String> warnings) throws IOException {
@@ -210,7 +213,20 @@ public final class Settings {
     return new Settings(values, values.warnings(), Optional.empty());
   }
 
-  /** The settings of an instance, given these of its pool. */
+  /** The same assignments, with these defaults in place of the host's stored ones. */
+  public Settings withHostSizes(HostSizes sizes) {
+    return new Settings(new SettingValues(values.assignments(), sizes), warnings, dataDirectory);
+  }
+
+  public HostSizes hostSizes() {
+    return values.hostSizes();
+  }
+
+  public boolean isGiven(Setting<?> setting) {
+    return values.isGiven(setting);
+  }
+
+  /** The settings of an instance, given these of its pool. Only db has the host's sizes. */
   public Settings forInstance(InstanceRecord record) {
     return new Settings(
         new SettingValues(InstanceSettings.merge(values.assignments(), record)),

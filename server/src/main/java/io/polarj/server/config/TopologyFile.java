@@ -2,8 +2,6 @@ package io.polarj.server.config;
 
 import io.polarj.platform.disk.PrivateFiles;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -208,25 +206,13 @@ public final class TopologyFile {
   /** The one host whose address or bind address belongs to this machine. */
   public String localHostName() {
     List<String> local =
-        hosts.keySet().stream()
-            .filter(host -> isLocal(host.address()) || isLocal(host.bind()))
-            .map(Host::name)
-            .toList();
+        hosts.keySet().stream().filter(Host::isOnThisMachine).map(Host::name).toList();
     if (local.size() != 1) {
       throw error(
           (local.isEmpty() ? "no host has an address" : "hosts " + local + " all have addresses")
               + " of this machine; name this host with --host");
     }
     return local.getFirst();
-  }
-
-  private static boolean isLocal(String address) {
-    try {
-      InetAddress ip = InetAddress.getByName(address);
-      return ip.isLoopbackAddress() || NetworkInterface.getByInetAddress(ip) != null;
-    } catch (IOException e) {
-      return false; // Another host's name need not resolve yet.
-    }
   }
 
   /** The host's section overrides the common settings, which override the {@code local} ones. */

@@ -6,6 +6,7 @@ import io.polarj.server.config.BackupKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.Settings;
@@ -99,7 +100,7 @@ record Bundle(Path directory, TopologyFile topology, Host host, Map<String, Stri
   }
 
   /** {@code certificates} is the directory that the authority has issued for the host. */
-  void write(Path certificates) throws IOException {
+  void write(Path certificates, boolean dedicated) throws IOException {
     Path security =
         PrivateFiles.createDirectories(directory.resolve(SecurityDirectory.DEFAULT_NAME));
     for (String name :
@@ -110,6 +111,9 @@ record Bundle(Path directory, TopologyFile topology, Host host, Map<String, Stri
       PrivateFiles.write(directory.resolve(file.getKey()), file.getValue());
     }
     Files.setPosixFilePermissions(directory.resolve(SCRIPT), PrivateFiles.DIRECTORY_MODE.value());
+    if (dedicated && ClusterIdentity.hostName(directory).isEmpty()) {
+      HostSizes.NONE.store(directory); // The host's start chooses them.
+    }
     topology.copyTo(directory);
     ClusterIdentity identity = topology.identity(host.name());
     // An identity without this record would mean that the host has had disks.

@@ -3,6 +3,7 @@ package io.polarj.server.setup;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.SecurityDirectory;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.TopologyFile;
@@ -99,6 +100,10 @@ public final class InitCommand implements Runnable {
     Path file = directory.resolve(TopologyFile.FILE);
     try {
       Installation installation = Installation.read(directory, home, data);
+      boolean dedicated =
+          Files.exists(file)
+              ? hasDedicatedHost(TopologyFile.read(file))
+              : HostSizes.dedicatesNewHosts();
       TopologyFile topology =
           TopologyFile.parse(
               file, Files.exists(file) ? extended(TopologyFile.read(file)) : created());
@@ -111,12 +116,18 @@ public final class InitCommand implements Runnable {
           topology.hosts().stream()
               .collect(Collectors.toMap(Host::name, host -> addresses(authority, host))));
       for (Bundle bundle : bundles) {
-        bundle.write(authority.issue(bundle.host().name(), List.of(), VALIDITY));
+        bundle.write(authority.issue(bundle.host().name(), List.of(), VALIDITY), dedicated);
       }
       report(bundles);
     } catch (IOException e) {
       throw new StartException("cannot write the bundles to " + directory + ": " + e, e);
     }
+  }
+
+  /** The hosts that join a cluster are sized as its others are. */
+  private boolean hasDedicatedHost(TopologyFile topology) {
+    return topology.hosts().stream()
+        .anyMatch(host -> HostSizes.isDedicated(directory.resolve(host.name())));
   }
 
   private Bundle bundle(TopologyFile topology, Host host, Installation installation) {

@@ -7,6 +7,7 @@ import io.polarj.server.Tool;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
 import io.polarj.server.config.DataDirectory;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,22 @@ final class ClusterTest {
 
   private Cluster start(int readers) {
     return new ClusterStart(data, readers, port, false).run(step -> {});
+  }
+
+  private Settings settingsAfterStart(Optional<Boolean> dedicated) {
+    new ClusterStart(data, TopologySource.options(0, port), false, Optional.empty(), dedicated)
+        .run(_ -> {})
+        .close();
+    return Settings.read(data);
+  }
+
+  @Test
+  void hostStaysDedicatedUntilAnOptionEndsThat() {
+    HostSizes sizes = settingsAfterStart(Optional.of(true)).hostSizes();
+
+    assertThat(sizes.texts()).containsKey("max.connections").doesNotContainKey("buffer.pool.size");
+    assertThat(settingsAfterStart(Optional.empty()).hostSizes()).isEqualTo(sizes);
+    assertThat(settingsAfterStart(Optional.of(false)).hostSizes()).isEqualTo(HostSizes.NONE);
   }
 
   private static Connection connect(int port, String schema) throws SQLException {

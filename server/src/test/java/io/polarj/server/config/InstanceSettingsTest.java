@@ -35,7 +35,14 @@ final class InstanceSettingsTest {
             "8M"));
     InstanceSpec spec =
         new InstanceSpec(List.of(), 0, 0, 0, false, Map.of("buffer.pool.size", "2M"));
-    return Settings.of(pool).forInstance(InstanceRecord.of(name, 1, origin, spec));
+    return Settings.of(pool)
+        .withHostSizes(new HostSizes(Map.of("process.heap", "2G")))
+        .forInstance(InstanceRecord.of(name, 1, origin, spec));
+  }
+
+  @Test
+  void anInstanceDoesNotTakeTheSizesOfADedicatedHost() {
+    assertThat(of("shop", InstanceOrigin.newVolume(1, 0, 0, 0)).processHeap()).isEqualTo(384 << 20);
   }
 
   @Test

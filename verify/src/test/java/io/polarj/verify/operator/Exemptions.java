@@ -115,6 +115,8 @@ final class Exemptions {
           List.of("instance create --until", "instance create --timeline"),
           "only reads",
           List.of("pfs cp --snapshot", "pfs cp --damaged", "pfs fsck --snapshot"),
+          "would size the cluster for the whole machine; see DedicatedSizesTest and ClusterTest",
+          List.of("up --dedicated"),
           "needs several hosts or processes; see ThreeHostsTest and ProcessCrashTest",
           List.of("up --topology", "up --host", "up --replace", "up --processes", "up --detach"));
 
