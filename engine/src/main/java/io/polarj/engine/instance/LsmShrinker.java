@@ -64,7 +64,7 @@ public final class LsmShrinker implements AutoCloseable {
   /** Starts the thread unless it is running. */
   public void start() {
     if (started.compareAndSet(false, true)) {
-      thread.start();
+      thread.startAfter(components.headStart);
     }
   }
 

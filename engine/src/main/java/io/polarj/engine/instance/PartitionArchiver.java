@@ -37,6 +37,7 @@ public final class PartitionArchiver implements AutoCloseable {
   private final Catalog catalog;
   private final QuietRebuilds rebuilds;
   private final BackgroundThread thread;
+  private final Duration headStart;
   private final AtomicBoolean started = new AtomicBoolean();
 
   /** The catalog version at which nothing was left to convert. */
@@ -45,13 +46,14 @@ public final class PartitionArchiver implements AutoCloseable {
   PartitionArchiver(PrimaryComponents components, QuietRebuilds rebuilds) {
     catalog = components.catalog;
     this.rebuilds = rebuilds;
+    headStart = components.headStart;
     thread = components.kernel.threads().retrying("archiver", this::step);
   }
 
   /** Starts the thread unless it is running. */
   public void start() {
     if (started.compareAndSet(false, true)) {
-      thread.start();
+      thread.startAfter(headStart);
     }
   }
 

@@ -84,6 +84,9 @@ final class PrimaryComponents {
   private final UnusedFiles unusedFiles;
   final StatisticsStore statistics;
 
+  /** How long the background work that visits every table waits after the start. */
+  Duration headStart = Duration.ZERO;
+
   /** The LSM tables that purge has yet to open. Its thread also does the search for them. */
   private Iterator<StoredTable> unopenedLsmTables = Collections.emptyIterator();
 
@@ -222,6 +225,7 @@ final class PrimaryComponents {
   }
 
   private void start(Duration headStart) {
+    this.headStart = headStart;
     kernel.start(headStart);
     SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
     if (headStart.isZero()) {
