@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.polarj.platform.disk.DiskReader;
 import io.polarj.platform.disk.UringDiskReader;
+import io.polarj.server.cluster.Cluster;
+import io.polarj.server.cluster.ClusterStart;
+import io.polarj.server.cluster.RoleHosting;
+import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.ClusterIdentity;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
-import io.polarj.server.embedded.EmbeddedPolarJ;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.MemorySegment;
@@ -22,8 +26,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -42,29 +46,50 @@ final class ShortCircuitReadTest {
   private final Random random = new Random(1);
 
   @Test
-  void missesReadTheLocalDisksAndSeeEveryUpdate(@TempDir Path data) throws Exception {
+  void missesOfDbAndOfItsCloneReadTheLocalDisksAndSeeEveryUpdate(@TempDir Path data)
+      throws Exception {
     assumeTrue(readsDirectly(data), "no io_uring or direct I/O here");
     Files.delete(data.resolve("probe"));
     Files.writeString(
         data.resolve(Settings.FILE),
         Tool.SMALL.replaceAll("buffer.pool.size.*", "buffer.pool.size = 8M"));
-    try (EmbeddedPolarJ cluster = EmbeddedPolarJ.start(data, 0);
-        Connection connection = DriverManager.getConnection(cluster.jdbcUrl("mysql"));
-        Statement sql = connection.createStatement()) {
-      sql.execute("CREATE DATABASE d");
-      sql.execute("CREATE TABLE d.t (id INT PRIMARY KEY, version INT, pad VARCHAR(6000))");
-      sql.execute("INSERT INTO d.t VALUES (0, 0, REPEAT('x', 6000))");
-      for (int rows = 1; rows < ROWS; rows *= 2) {
-        sql.execute("INSERT INTO d.t SELECT id + " + rows + ", 0, pad FROM d.t");
+    int port = TestPorts.freeBase();
+    try (Cluster _ =
+        new ClusterStart(data, 0, port, false)
+            .run(_ -> {}, Optional.empty(), RoleHosting.THREADS)) {
+      try (Connection connection = connect(port);
+          Statement sql = connection.createStatement()) {
+        sql.execute("CREATE DATABASE d");
+        sql.execute("CREATE TABLE d.t (id INT PRIMARY KEY, version INT, pad VARCHAR(6000))");
+        sql.execute("INSERT INTO d.t VALUES (0, 0, REPEAT('x', 6000))");
+        for (int rows = 1; rows < ROWS; rows *= 2) {
+          sql.execute("INSERT INTO d.t SELECT id + " + rows + ", 0, pad FROM d.t");
+        }
+        awaitShortCircuitReads(sql, data);
       }
-      await()
-          .pollInSameThread()
-          .atMost(Duration.ofMinutes(5))
-          .until(() -> {
-            readAndUpdate(sql);
-            return shortCircuitReads(data) > 1000;
-          });
+      Tool.run("instance", "create", "copy", "--from", "db", "--data", data.toString()).done();
+      int copyPort = new InstanceDirectory(data, "copy").read().orElseThrow().spec().primaryPort();
+      try (Connection connection = connect(copyPort);
+          Statement sql = connection.createStatement()) {
+        awaitShortCircuitReads(sql, data);
+      }
     }
+  }
+
+  private static Connection connect(int port) throws SQLException {
+    return DriverManager.getConnection("jdbc:mariadb://127.0.0.1:" + port + "/?user=root");
+  }
+
+  /** Only the database of the statement is in use. */
+  private void awaitShortCircuitReads(Statement sql, Path data) throws IOException {
+    double before = shortCircuitReads(data);
+    await()
+        .pollInSameThread()
+        .atMost(Duration.ofMinutes(5))
+        .until(() -> {
+          readAndUpdate(sql);
+          return shortCircuitReads(data) > before + 1000;
+        });
   }
 
   private void readAndUpdate(Statement sql) throws SQLException {
@@ -90,8 +115,11 @@ final class ShortCircuitReadTest {
   private static double shortCircuitReads(Path data) throws IOException {
     URI uri = URI.create("http://127.0.0.1:" + ClusterIdentity.read(data).adminPort() + "/metrics");
     try (InputStream body = uri.toURL().openStream()) {
-      Matcher found = METRIC.matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8));
-      return found.find() ? Double.parseDouble(found.group(1)) : 0;
+      return METRIC
+          .matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8))
+          .results()
+          .mapToDouble(found -> Double.parseDouble(found.group(1)))
+          .sum();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.polarj.platform.disk.UringDiskReader;
 import io.polarj.platform.random.RandomStream;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.DatabaseKeys;
+import io.polarj.server.config.InstanceDirectory;
 import io.polarj.server.config.Settings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -27,21 +28,21 @@ public final class ShortCircuit {
   private ShortCircuit() {}
 
   /**
-   * Log mode has no pages on the volume, a further instance keeps to the oldest protocol, and the
-   * daemon's clients sleep in its shared memory, which a wrapping device would prevent.
+   * Log mode has no pages on the volume, and the daemon's clients sleep in its shared memory, which
+   * a wrapping device would prevent.
    */
   public static Optional<ShortCircuitDevice.Options> forWriter(
       Path dataDirectory, ClusterIdentity cluster, Settings settings) {
     if (cluster.usesLog()
-        || !cluster.instance().isDefault()
         || settings.switchDaemon()
         || settings.deviceMode() == DeviceMode.FILE
         || cluster.localChunkServers().isEmpty()) {
       return Optional.empty();
     }
+    Path pool = InstanceDirectory.poolOf(dataDirectory);
     List<LocalDisk> disks = new ArrayList<>();
     for (int node : cluster.localChunkServers()) {
-      Path file = ChunkServerRole.diskFile(cluster.diskDirectory(dataDirectory, node), node);
+      Path file = ChunkServerRole.diskFile(cluster.diskDirectory(pool, node), node);
       disks.add(new LocalDisk(cluster.chunkServer(node), new UringDiskReader(file, READ_LIMIT)));
     }
     return Optional.of(

@@ -405,12 +405,14 @@ public final class VolumeAccess implements AutoCloseable {
   }
 
   /**
-   * Lets requests use the formats of the database's level. A branch's level can be ahead of the
-   * cluster's, whose ChunkServers it shares, so further instances keep to the oldest formats.
+   * Lets requests use the formats of the database's level. An instance's level can be ahead of the
+   * pool's, whose ChunkServers it shares, so it is limited to the level that the pool guarantees.
    */
   public void allowFormats(FormatLevel level) {
     if (cluster.instance().isDefault()) {
       mounted.allowFormats(level);
+    } else if (!cluster.instance().isLocal()) {
+      mounted.allowFormats(FormatLevel.min(level, cluster.guaranteedLevel()));
     }
   }
 
