@@ -27,6 +27,14 @@ public final class SharedHotPages {
   private static final long MIN_FREE_BYTES = 16 << 20;
 
   private long savedDigest;
+  private int minutesUntilDue;
+
+  /** Call it once per minute. It saves a long list less often. */
+  public void saveIfDue(PrimaryEngine primary) throws IOException {
+    if (--minutesUntilDue <= 0) {
+      save(primary);
+    }
+  }
 
   /** Replaces the list, unless the same pages are cached as before or space is short. */
   public void save(PrimaryEngine primary) throws IOException {
@@ -35,6 +43,7 @@ public final class SharedHotPages {
       return;
     }
     HotPages pages = primary.hotPages();
+    minutesUntilDue = pages.minutesUntilRefresh();
     long[] pageIds = pages.pageIds();
     long timeline = primary.redo().timelines().positionAt(pages.lsn()).timeline();
     long digest = timeline + Arrays.stream(pageIds).map(SharedHotPages::scramble).sum();

@@ -36,6 +36,8 @@ final class HotPageFile implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("hot-pages").factory());
 
+  private int minutesUntilDue;
+
   /** {@code cache} is empty while the node does not serve. */
   HotPageFile(Path file, Supplier<Optional<PageCache>> cache) {
     this.file = file;
@@ -46,7 +48,7 @@ final class HotPageFile implements AutoCloseable {
   void start() {
     thread.execute(this::preload);
     long seconds = SAVE_INTERVAL.toSeconds();
-    PeriodicTask.start(thread, this::save, seconds, seconds, TimeUnit.SECONDS);
+    PeriodicTask.start(thread, this::saveIfDue, seconds, seconds, TimeUnit.SECONDS);
   }
 
   private void preload() {
@@ -60,9 +62,16 @@ final class HotPageFile implements AutoCloseable {
     }
   }
 
+  private void saveIfDue() {
+    if (--minutesUntilDue <= 0) {
+      save();
+    }
+  }
+
   private void save() {
     try {
       HotPages pages = cache.get().map(PageCache::hotPages).orElse(HotPages.NONE);
+      minutesUntilDue = pages.minutesUntilRefresh();
       if (pages.pageIds().length > 0) {
         Path next =
             PrivateFiles.createDirectories(file.getParent()).resolve(file.getFileName() + ".new");

@@ -132,7 +132,7 @@ final class NodeCaches implements AutoCloseable {
     try {
       // A successor must read its predecessor's list before it replaces it.
       if (serving.engine() instanceof PrimaryEngine primary && warmed.refersTo(primary)) {
-        sharedList.save(primary);
+        sharedList.saveIfDue(primary);
       }
     } catch (IOException | RuntimeException e) {
       LOG.info("the list of hot pages on the volume is not updated: {}", e.toString());
