@@ -75,6 +75,11 @@ public final class PolarJ implements Runnable {
     this.firstArgument = firstArgument;
   }
 
+  /** The program with one built-in command, which takes less time to inspect than all of them. */
+  public static PolarJ forCommand(String name) {
+    return new PolarJ(name);
+  }
+
   public static void main(String[] arguments) {
     try {
       SupportedPlatform.require();

@@ -5,6 +5,7 @@ import io.polarj.server.CommandProvider;
 import io.polarj.verify.differential.DifferentialCommand;
 import io.polarj.verify.faults.FaultsCommand;
 import io.polarj.verify.files.FilesCommand;
+import io.polarj.verify.growth.GrowthCommand;
 import io.polarj.verify.soak.SoakCommand;
 import io.polarj.verify.workload.BinlogChainCommand;
 import io.polarj.verify.workload.HistoryCommand;
@@ -26,6 +27,7 @@ public final class VerifyCommands implements CommandProvider {
             .addSubcommand(new DifferentialCommand())
             .addSubcommand(new FaultsCommand())
             .addSubcommand(new FilesCommand())
+            .addSubcommand(new GrowthCommand())
             .addSubcommand(new HistoryCommand())
             .addSubcommand(new HostsCommand())
             .addSubcommand(new SoakCommand()));
