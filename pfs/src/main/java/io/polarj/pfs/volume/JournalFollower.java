@@ -80,8 +80,8 @@ final class JournalFollower {
   }
 
   /** Readers do not depend on the copy, and a writer reports the same damage when it mounts. */
-  private void abandonSpare(PfsException damage) {
-    LOG.warn("the volume cannot be mounted for writing: {}", damage.reason());
+  private void abandonSpare(Exception damage) {
+    LOG.warn("the volume cannot be mounted for writing: {}", damage.getMessage());
     keepsSpare = false;
     spare = null;
   }
@@ -180,7 +180,7 @@ final class JournalFollower {
       for (int i = 0; spare != null && i < changes.size(); i++) {
         spare.follow(changes.get(i));
       }
-    } catch (PfsException e) {
+    } catch (PfsException | IllegalStateException e) {
       abandonSpare(e);
     }
   }

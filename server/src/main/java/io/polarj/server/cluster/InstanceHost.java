@@ -6,6 +6,7 @@ import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.server.config.ClientKeys;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.Host;
+import io.polarj.server.config.HostSizes;
 import io.polarj.server.config.NodeSpec;
 import io.polarj.server.config.Settings;
 import io.polarj.server.route.ClientRouter;
@@ -41,7 +42,9 @@ final class InstanceHost implements AutoCloseable {
     return pool.settings().get(ClientKeys.INSTANCE_SPARE)
         ? Optional.of(
             ProcessLauncher.jvmOptions(
-                pool.cluster(), pool.settings(), pool.node(NodeSpec.name(0), 0)))
+                pool.cluster(),
+                pool.settings().withHostSizes(HostSizes.NONE),
+                pool.node(NodeSpec.name(0), 0)))
         : Optional.empty();
   }
 

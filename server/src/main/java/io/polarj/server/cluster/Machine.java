@@ -2,7 +2,6 @@ package io.polarj.server.cluster;
 
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.HostMemory;
-import io.polarj.server.config.StartException;
 import io.polarj.server.config.VolumeKeys;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The resources that a host may use. Hosts of a topology that are on one machine share it equally.
@@ -31,6 +32,7 @@ record Machine(
     long diskBytes,
     OptionalLong linkBytesPerSecond,
     long descriptors) {
+  private static final Logger LOG = LoggerFactory.getLogger(Machine.class);
 
   static Machine of(HostPlan plan) {
     int sharers = plan.hostsOnMachine();
@@ -55,10 +57,8 @@ record Machine(
         long total = store.getTotalSpace();
         bytes.merge(store, given == 0 ? total : given, (a, b) -> Math.min(a + b, total));
       } catch (IOException e) {
-        throw new StartException(
-            "cannot determine the size of the disk directory %s (%s); mount or create it"
-                .formatted(directory, e),
-            e);
+        // The host may start without one of its disks, and a later check reports a missing mount.
+        LOG.warn("the host's sizes leave out the disk in {}: {}", directory, e.toString());
       }
     }
     return bytes.values().stream().mapToLong(Long::longValue).sum();

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A JVM that becomes the next node of an instance. A JVM's memory limits are fixed, so it fits only
  * nodes with the same options. A permanent spare warms up, and has the options of a sleeping
- * instance, or else the pool's. Otherwise one starts only while an instance is created.
- * Thread-safe.
+ * instance, or else those that instances inherit. Otherwise one starts only while an instance is
+ * created. Thread-safe.
  */
 @NullMarked
 public final class SpareProcess implements AutoCloseable {

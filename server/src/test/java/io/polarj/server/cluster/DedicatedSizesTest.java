@@ -171,6 +171,14 @@ final class DedicatedSizesTest {
         .containsEntry(REPLICA_BUFFER_POOL_SIZE.name(), "1G");
   }
 
+  /** A missing mount is no error of the configuration, after which systemd would not retry. */
+  @Test
+  void missingDiskDirectoryIsLeftToTheCheckOfTheMachine() throws IOException {
+    HostPlan plan = hostOfThree("", "storage\ndisk.1 = " + data.resolve("absent"));
+
+    assertThat(Machine.of(plan).diskBytes()).isZero();
+  }
+
   @Test
   void damagedFileIsReportedWithTheRemedy() throws IOException {
     Files.writeString(data.resolve(HostSizes.FILE), "buffer.pool.size = many");
