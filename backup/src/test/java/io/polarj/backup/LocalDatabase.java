@@ -21,8 +21,8 @@ import io.polarj.engine.api.Transaction;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.ReplicaMemory;
 import io.polarj.engine.instance.StoredDatabase;
-import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lsm.cold.ColdSettings;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
@@ -173,7 +173,8 @@ final class LocalDatabase implements AutoCloseable {
   /** As on a primary, all redo is held until the archive has started. */
   private void reopen() {
     engine =
-        StoredDatabase.openHeld(DatabaseStorage.onVolume(files), config, WarmStart.cold(), clock);
+        StoredDatabase.openHeld(
+            DatabaseStorage.onVolume(files), config, ReplicaMemory.none(), clock);
     engine.bounds().flushBound(FlushBound.NONE);
   }
 

@@ -7,6 +7,7 @@ import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.ReplicaMemory;
 import io.polarj.engine.instance.StoredDatabase;
 import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.DatabaseStorage;
@@ -177,11 +178,11 @@ final class Cluster implements AutoCloseable {
   WarmStart promote(Replica replica) throws IOException {
     stopPrimary(true);
     files = new LocalFileSystem(directory, false);
-    WarmStart warm = replica.node().warmStart();
+    ReplicaMemory lent = replica.node().lend();
     startPrimary(
-        StoredDatabase.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), warm), true);
+        StoredDatabase.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), lent), true);
     skipLeases();
-    return warm;
+    return lent.kernel();
   }
 
   private void stopPrimary(boolean crash) throws IOException {

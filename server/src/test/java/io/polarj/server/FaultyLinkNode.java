@@ -18,8 +18,8 @@ import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.ReplicaMemory;
 import io.polarj.engine.instance.StoredDatabase;
-import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.local.LocalFileSystem;
 import io.polarj.platform.FormatLevel;
@@ -245,7 +245,7 @@ final class FaultyLinkNode implements AutoCloseable {
           StoredDatabase.openHeld(
               DatabaseStorage.onVolume(new LocalFileSystem(directory, false)),
               EngineConfig.small(),
-              WarmStart.cold(),
+              ReplicaMemory.none(),
               new EngineClock());
       next.bounds().flushBound(FlushBound.NONE);
       next.bounds().purgeHorizon(() -> Long.MAX_VALUE);

@@ -110,11 +110,12 @@ final class PrimaryComponents {
 
   /** Recovers the database. If {@code held}, flushing, purge and redo removal start blocked. */
   static PrimaryComponents open(
-      DatabaseStorage storage, EngineConfig config, boolean held, WarmStart warm, Clock clock) {
+      DatabaseStorage storage, EngineConfig config, boolean held, ReplicaMemory lent, Clock clock) {
+    WarmStart warm = lent.kernel();
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
     RecoveredTransactions recovered = new RecoveredTransactions(clock);
-    RecoveredCatalog definitions = new RecoveredCatalog(warm.catalog());
+    RecoveredCatalog definitions = new RecoveredCatalog(lent.catalog());
     Kernel.Environment environment =
         new Kernel.Environment(
             hooks,

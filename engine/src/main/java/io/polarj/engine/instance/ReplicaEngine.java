@@ -30,7 +30,6 @@ import io.polarj.engine.error.EngineException;
 import io.polarj.engine.history.ReplicaWindow;
 import io.polarj.engine.kernel.ReplicaKernel;
 import io.polarj.engine.kernel.ReplicaRedo;
-import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.lock.DdlLock;
 import io.polarj.engine.lock.ReplicaMetadataLocks;
 import io.polarj.engine.lsm.LsmTrees;
@@ -291,8 +290,8 @@ public final class ReplicaEngine implements ReadOnlyEngine {
    * Lends pages, redo and the catalog to a primary. The replica must stay open until {@code
    * release} runs.
    */
-  public WarmStart warmStart(Runnable release) {
-    return kernel.warmStart(release).withCatalog(catalogForPromotion);
+  public ReplicaMemory lend(Runnable release) {
+    return new ReplicaMemory(kernel.warmStart(release), catalogForPromotion);
   }
 
   /** Whether the set of active transactions is known, which {@link #serve} requires. */

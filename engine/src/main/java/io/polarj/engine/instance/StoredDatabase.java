@@ -62,7 +62,7 @@ public final class StoredDatabase {
   public static PrimaryEngine open(DatabaseStorage storage, EngineConfig config) {
     return new PrimaryEngine(
         PrimaryComponents.open(
-            storage, config, /* held= */ false, WarmStart.cold(), SystemClock.INSTANCE));
+            storage, config, /* held= */ false, ReplicaMemory.none(), SystemClock.INSTANCE));
   }
 
   /**
@@ -70,21 +70,19 @@ public final class StoredDatabase {
    * and no redo is removed until the caller has set the {@link PrimaryEngine#bounds}.
    */
   public static PrimaryEngine openHeld(FileSystem fileSystem, EngineConfig config) {
-    return openHeld(DatabaseStorage.onVolume(fileSystem), config, WarmStart.cold());
+    return openHeld(DatabaseStorage.onVolume(fileSystem), config, ReplicaMemory.none());
   }
 
-  /**
-   * Opens the database on a promoted node. If this fails, the caller closes {@code warm.pages()}.
-   */
+  /** Opens the database on a promoted node. If this fails, the caller closes the lent pages. */
   public static PrimaryEngine openHeld(
-      DatabaseStorage storage, EngineConfig config, WarmStart warm) {
-    return openHeld(storage, config, warm, SystemClock.INSTANCE);
+      DatabaseStorage storage, EngineConfig config, ReplicaMemory lent) {
+    return openHeld(storage, config, lent, SystemClock.INSTANCE);
   }
 
   public static PrimaryEngine openHeld(
-      DatabaseStorage storage, EngineConfig config, WarmStart warm, Clock clock) {
+      DatabaseStorage storage, EngineConfig config, ReplicaMemory lent, Clock clock) {
     return new PrimaryEngine(
-        PrimaryComponents.open(storage, config, /* held= */ true, warm, clock));
+        PrimaryComponents.open(storage, config, /* held= */ true, lent, clock));
   }
 
   /** Whether the volume has a database whose creation was completed. */

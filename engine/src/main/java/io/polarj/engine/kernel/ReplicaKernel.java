@@ -240,7 +240,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
 
   /** Lends pages and redo to a primary. The replica must stay open until {@code release} runs. */
   public WarmStart warmStart(Runnable release) {
-    return new WarmStart(applied, new InheritedPages(pool, appliedLsn, release), null);
+    return new WarmStart(applied, new InheritedPages(pool, appliedLsn, release));
   }
 
   /** An upper bound on the number of pages that have pending redo. */

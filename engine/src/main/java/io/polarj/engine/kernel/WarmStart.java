@@ -1,18 +1,16 @@
 package io.polarj.engine.kernel;
 
 import io.polarj.engine.buffer.InheritedPages;
-import io.polarj.engine.dictionary.ReplicaCatalog;
 import io.polarj.engine.recovery.AppliedRedo;
 import java.time.Duration;
 
 /**
  * What a replica has in memory when its node is promoted. Recovery runs as after a crash, but takes
- * redo, pages and the catalog from here instead of reading them again.
+ * redo and pages from here instead of reading them again.
  *
  * @param redo the redo that the replica has applied, or null; valid until {@code pages} is closed
- * @param catalog null if the replica has none
  */
-public record WarmStart(AppliedRedo redo, InheritedPages pages, ReplicaCatalog catalog) {
+public record WarmStart(AppliedRedo redo, InheritedPages pages) {
   /**
    * For this long after a promotion, purge, background recovery and preloading leave the processors
    * and storage to the clients that have waited.
@@ -25,10 +23,6 @@ public record WarmStart(AppliedRedo redo, InheritedPages pages, ReplicaCatalog c
   }
 
   public static WarmStart cold() {
-    return new WarmStart(null, InheritedPages.none(), null);
-  }
-
-  public WarmStart withCatalog(ReplicaCatalog value) {
-    return new WarmStart(redo, pages, value);
+    return new WarmStart(null, InheritedPages.none());
   }
 }

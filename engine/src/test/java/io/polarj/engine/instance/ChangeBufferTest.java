@@ -425,8 +425,7 @@ final class ChangeBufferTest {
       });
       engine.abandon();
       engine =
-          StoredDatabase.openHeld(
-              DatabaseStorage.onVolume(fileSystem), ON, replica.kernel().warmStart(() -> {}));
+          StoredDatabase.openHeld(DatabaseStorage.onVolume(fileSystem), ON, replica.lend(() -> {}));
       engine.bounds().flushBound(() -> Long.MAX_VALUE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);
       assertConsistent();

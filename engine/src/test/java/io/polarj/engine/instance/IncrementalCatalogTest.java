@@ -19,7 +19,6 @@ import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.fault.FaultyFileSystem;
-import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.pfs.file.OpenMode;
@@ -169,9 +168,9 @@ class IncrementalCatalogTest {
   }
 
   /** The caller abandons the result. The old primary can continue, because the volume is a copy. */
-  private PrimaryEngine restart(WarmStart warm) {
+  private PrimaryEngine restart(ReplicaMemory lent) {
     return StoredDatabase.openHeld(
-        DatabaseStorage.onVolume(files.afterPowerLoss(new Random(1))), EngineConfig.small(), warm);
+        DatabaseStorage.onVolume(files.afterPowerLoss(new Random(1))), EngineConfig.small(), lent);
   }
 
   private void analyze(TableDef table) {
@@ -194,8 +193,8 @@ class IncrementalCatalogTest {
   }
 
   private void assertPromotionEqualsColdStart(String where) {
-    PrimaryEngine cold = restart(WarmStart.cold());
-    PrimaryEngine promoted = restart(replica.warmStart(() -> {}));
+    PrimaryEngine cold = restart(ReplicaMemory.none());
+    PrimaryEngine promoted = restart(replica.lend(() -> {}));
     try {
       assertThat(contents(promoted)).as(where).isEqualTo(contents(cold));
     } finally {
@@ -246,7 +245,7 @@ class IncrementalCatalogTest {
     create("b", "late");
     flushLog();
 
-    PrimaryEngine promoted = restart(replica.warmStart(() -> {}));
+    PrimaryEngine promoted = restart(replica.lend(() -> {}));
     try {
       assertThat(promoted.catalog().table("b", "late")).isNotNull();
       assertThat(promoted.catalog().tables("a"))
@@ -274,7 +273,7 @@ class IncrementalCatalogTest {
 
     PrimaryEngine promoted =
         StoredDatabase.openHeld(
-            DatabaseStorage.onVolume(copy), EngineConfig.small(), replica.warmStart(() -> {}));
+            DatabaseStorage.onVolume(copy), EngineConfig.small(), replica.lend(() -> {}));
     try {
       promoted.createTable(Fixture.table("u").withName("a", "u"));
 

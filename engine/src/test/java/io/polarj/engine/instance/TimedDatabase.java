@@ -3,7 +3,6 @@ package io.polarj.engine.instance;
 import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.Flashback;
-import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.storage.TestStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.Clock;
@@ -78,7 +77,8 @@ final class TimedDatabase implements Clock, AutoCloseable {
   /** Without the window's thread, the test decides which points are stored at a crash. */
   private PrimaryComponents openComponents() {
     PrimaryComponents opened =
-        PrimaryComponents.open(storage.writer(), CONFIG, /* held= */ true, WarmStart.cold(), this);
+        PrimaryComponents.open(
+            storage.writer(), CONFIG, /* held= */ true, ReplicaMemory.none(), this);
     opened.flashback.close();
     return opened;
   }

@@ -2,7 +2,7 @@ package io.polarj.replication.replica;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.instance.EngineConfig;
-import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.instance.ReplicaMemory;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.loop.CoalescedTask;
 import io.polarj.platform.loop.EventLoop;
@@ -134,13 +134,15 @@ public final class ReplicaNode implements AutoCloseable {
     return link.heardAtNanos();
   }
 
-  /** Lends the cached pages and redo to a primary that starts on this node, after fencing. */
-  public WarmStart warmStart() {
+  /**
+   * Lends the cached pages, redo and catalog to a primary that starts on this node, after fencing.
+   */
+  public ReplicaMemory lend() {
     ReplicaInstance instance = applier.instance();
     if (instance == null || !instance.engine().redo().matchesVolume() || !instance.acquire()) {
-      return WarmStart.cold();
+      return ReplicaMemory.none();
     }
-    return instance.engine().warmStart(instance::release);
+    return instance.engine().lend(instance::release);
   }
 
   public long appliedLsn() {

@@ -5,8 +5,8 @@ import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.instance.ReplicaMemory;
 import io.polarj.engine.instance.StoredDatabase;
-import io.polarj.engine.kernel.WarmStart;
 import io.polarj.engine.page.PageId;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.replay.BaseCopy;
@@ -115,7 +115,7 @@ public final class OfflineEngine {
       if (!StoredDatabase.exists(access.fileSystem())) {
         return List.of();
       }
-      engine = StoredDatabase.openHeld(access.storage(settings), config, WarmStart.cold());
+      engine = StoredDatabase.openHeld(access.storage(settings), config, ReplicaMemory.none());
 
       engine.bounds().flushBound(FlushBound.NONE);
       engine.bounds().purgeHorizon(() -> Long.MAX_VALUE);

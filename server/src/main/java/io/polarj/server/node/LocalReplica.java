@@ -2,7 +2,7 @@ package io.polarj.server.node;
 
 import io.polarj.engine.buffer.InheritedPages;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.kernel.WarmStart;
+import io.polarj.engine.instance.ReplicaMemory;
 import io.polarj.engine.replay.StandbyMarker;
 import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.protocol.ServiceKind;
@@ -180,10 +180,10 @@ public final class LocalReplica {
     return Optional.ofNullable(running).map(Running::access);
   }
 
-  WarmStart warmStart() {
-    WarmStart warm = running == null ? WarmStart.cold() : running.replica().warmStart();
-    lent = warm.pages();
-    return warm;
+  ReplicaMemory lend() {
+    ReplicaMemory memory = running == null ? ReplicaMemory.none() : running.replica().lend();
+    lent = memory.kernel().pages();
+    return memory;
   }
 
   private boolean lends() {

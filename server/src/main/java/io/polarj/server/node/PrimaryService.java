@@ -124,7 +124,7 @@ final class PrimaryService implements WriterService {
     try {
       return fresh
           ? StoredDatabase.create(storage, config, FormatLevel.NEWEST)
-          : StoredDatabase.openHeld(storage, config, context.replica().warmStart());
+          : StoredDatabase.openHeld(storage, config, context.replica().lend());
     } catch (EngineException e) {
       throw new StartException("cannot open the database: " + e.getMessage(), e);
     }

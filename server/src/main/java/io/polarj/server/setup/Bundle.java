@@ -111,7 +111,7 @@ record Bundle(Path directory, TopologyFile topology, Host host, Map<String, Stri
       PrivateFiles.write(directory.resolve(file.getKey()), file.getValue());
     }
     Files.setPosixFilePermissions(directory.resolve(SCRIPT), PrivateFiles.DIRECTORY_MODE.value());
-    if (dedicated && ClusterIdentity.hostName(directory).isEmpty()) {
+    if (dedicated && Files.notExists(directory.resolve(ClusterIdentity.FILE))) {
       HostSizes.NONE.store(directory); // The host's start chooses them.
     }
     topology.copyTo(directory);

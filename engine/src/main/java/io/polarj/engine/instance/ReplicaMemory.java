@@ -1,0 +1,19 @@
+package io.polarj.engine.instance;
+
+import io.polarj.engine.dictionary.ReplicaCatalog;
+import io.polarj.engine.kernel.WarmStart;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a replica lends to the primary that starts on its node.
+ *
+ * @param kernel its pages and redo
+ * @param catalog null if the replica has none
+ */
+@NullMarked
+public record ReplicaMemory(WarmStart kernel, @Nullable ReplicaCatalog catalog) {
+  public static ReplicaMemory none() {
+    return new ReplicaMemory(WarmStart.cold(), null);
+  }
+}
