@@ -182,7 +182,7 @@ final class Cluster implements AutoCloseable {
     startPrimary(
         StoredDatabase.openHeld(DatabaseStorage.onVolume(files), EngineConfig.small(), lent), true);
     skipLeases();
-    return lent.kernel();
+    return lent.warmStart();
   }
 
   private void stopPrimary(boolean crash) throws IOException {

@@ -111,7 +111,7 @@ final class PrimaryComponents {
   /** Recovers the database. If {@code held}, flushing, purge and redo removal start blocked. */
   static PrimaryComponents open(
       DatabaseStorage storage, EngineConfig config, boolean held, ReplicaMemory lent, Clock clock) {
-    WarmStart warm = lent.kernel();
+    WarmStart warm = lent.warmStart();
     Hooks hooks = new Hooks();
     hooks.flushBound = held ? () -> 0 : FlushBound.NONE;
     RecoveredTransactions recovered = new RecoveredTransactions(clock);

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a replica lends to the primary that starts on its node.
  *
- * @param kernel its pages and redo
+ * @param warmStart its pages and redo
  * @param catalog null if the replica has none
  */
 @NullMarked
-public record ReplicaMemory(WarmStart kernel, @Nullable ReplicaCatalog catalog) {
+public record ReplicaMemory(WarmStart warmStart, @Nullable ReplicaCatalog catalog) {
   public static ReplicaMemory none() {
     return new ReplicaMemory(WarmStart.cold(), null);
   }

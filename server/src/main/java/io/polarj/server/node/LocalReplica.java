@@ -182,7 +182,7 @@ public final class LocalReplica {
 
   ReplicaMemory lend() {
     ReplicaMemory memory = running == null ? ReplicaMemory.none() : running.replica().lend();
-    lent = memory.kernel().pages();
+    lent = memory.warmStart().pages();
     return memory;
   }
 
