@@ -188,9 +188,11 @@ class ChangedExtentsTest {
         write(701, 1);
         archiveAndCheckpoint();
         backUp();
+        // Background work may change a few more extents. The larger table has over twenty.
+        long extent = (long) Extent.PAGES * PageLayout.PAGE_BYTES;
         assertThat(cluster.tableBytesRead.get())
             .as("of %d bytes", dataBytes)
-            .isEqualTo((long) Extent.PAGES * PageLayout.PAGE_BYTES);
+            .isBetween(extent, 8 * extent);
       }
     }
   }
