@@ -149,7 +149,7 @@ public final class MovableLoop extends AbstractScheduledEventExecutor implements
   }
 
   /**
-   * Makes the calling thread leave the loop for good. It must not touch the connection afterwards.
+   * Removes the calling thread from the loop permanently. It must not use the connection again.
    * Tasks then run on a shared thread, and must not block. {@code resume} runs inside the loop, on
    * a {@linkplain ConnectionThreads thread of its own}, once a socket has an event or the tasks
    * have made {@code needsThread} true.
