@@ -188,11 +188,9 @@ class ChangedExtentsTest {
         write(701, 1);
         archiveAndCheckpoint();
         backUp();
-        // Background work may change a few more extents. The larger table has over twenty.
-        long extent = (long) Extent.PAGES * PageLayout.PAGE_BYTES;
         assertThat(cluster.tableBytesRead.get())
             .as("of %d bytes", dataBytes)
-            .isBetween(extent, 8 * extent);
+            .isEqualTo((long) Extent.PAGES * PageLayout.PAGE_BYTES);
       }
     }
   }
