@@ -37,6 +37,10 @@ public interface RowCursor extends AutoCloseable {
     return null;
   }
 
+  /** Reports that the last row has passed the caller's filter; see {@link Table#nearest}. */
+  @Internal
+  default void acceptRow() {}
+
   /** Whether a call of {@link #next} may lock rows that a later call returns. */
   default boolean readsAhead() {
     return false;

@@ -51,6 +51,17 @@ public interface Table {
       ReadMode mode);
 
   /**
+   * Searches a VECTOR index by a consistent read. The cursor returns rows in no particular order,
+   * until those that the caller has {@linkplain RowCursor#acceptRow accepted} probably include the
+   * nearest. It ends with fewer accepted rows than the query wants only if there are no more.
+   */
+  @Internal
+  default RowCursor nearest(
+      Transaction transaction, IndexDef index, NearestQuery query, ReadMode mode) {
+    throw new UnsupportedOperationException("table " + def().name() + " has no VECTOR index");
+  }
+
+  /**
    * Reads columns by a consistent read, from the node's column cache where it can. The scan returns
    * all rows in these ascending ranges of the primary key, and may return others.
    */

@@ -66,7 +66,7 @@ final class ColumnForm {
     return switch (kind) {
       case DECIMAL -> Shape.DECIMAL;
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> Shape.CHARACTERS;
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> Shape.BYTES;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY, VECTOR -> Shape.BYTES;
       default -> Shape.NUMBER;
     };
   }

@@ -5,6 +5,7 @@ import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.Posting;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.codec.spatial.CellKeys;
+import io.polarj.engine.codec.vector.VectorKeys;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.schema.ArrayValues;
 import io.polarj.engine.schema.ColumnDef;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
  * <p>A clustered key consists of the primary key columns, or the 8-byte row id if the primary key
  * is hidden. A secondary key consists of the index columns and the complete clustered key, so
  * entries are unique and their suffix locates the row. A FULLTEXT index has a word and its
- * frequency in place of the columns, and a SPATIAL index has a cell.
+ * frequency in place of the columns, a SPATIAL index has a cell, and a VECTOR index has {@link
+ * VectorKeys}.
  */
 public final class KeyCodec {
   /** The maximum key length, at which an inner page still has a fan-out of 5. */
@@ -48,6 +50,8 @@ public final class KeyCodec {
   private static final KeyPart WORD = derivedPart("word", TypeKind.VARBINARY);
   private static final KeyPart FREQUENCY = derivedPart("frequency", TypeKind.INT);
   private static final KeyPart CELL = derivedPart("cell", TypeKind.BIGINT);
+  private static final KeyPart VECTOR_CELL = derivedPart("cell", TypeKind.INT);
+  private static final KeyPart VECTOR_WORD = derivedPart("code", TypeKind.BIGINT);
 
   private final TableDef table;
   private final IndexDef index;
@@ -72,6 +76,7 @@ public final class KeyCodec {
         switch (index.kind()) {
           case FULLTEXT -> new KeyPart[] {WORD, FREQUENCY};
           case SPATIAL -> new KeyPart[] {CELL};
+          case VECTOR -> vectorParts();
           case BTREE, MULTI_VALUED -> parts.forIndex(index);
         };
     this.primary = index.primary() ? new KeyPart[0] : parts.forIndex(table.primary());
@@ -121,6 +126,18 @@ public final class KeyCodec {
 
   private static KeyPart derivedPart(String name, TypeKind kind) {
     return new KeyPart(ColumnDef.of(name, ColumnType.of(kind), false), new IndexColumn(-1, 0));
+  }
+
+  /** These only delimit and describe the bytes: a cell, and words of factors and signs. */
+  private KeyPart[] vectorParts() {
+    KeyPart[] parts = new KeyPart[2 + VectorKeys.words(firstColumn().type().length())];
+    Arrays.fill(parts, VECTOR_WORD);
+    parts[0] = VECTOR_CELL;
+    return parts;
+  }
+
+  private ColumnDef firstColumn() {
+    return table.columns().get(index.columns().getFirst().column());
   }
 
   public TableDef table() {
@@ -200,17 +217,18 @@ public final class KeyCodec {
       case FULLTEXT -> postings(row, rowId);
       case SPATIAL -> cellKeys(row, rowId);
       case MULTI_VALUED -> elementKeys(row, rowId);
+      case VECTOR -> List.of(vectorKey(row, rowId));
     };
   }
 
   /**
    * The {@link #entries} of an obsolete row version, which may be older than the index. One whose
-   * key is too long for the index has never had entries in it.
+   * values do not fit the index has never had entries in it.
    */
   public List<byte[]> obsoleteEntries(IntFunction<Object> row, long rowId) {
     try {
       return entries(row, rowId);
-    } catch (EngineException.TooLarge _) {
+    } catch (EngineException.TooLarge | EngineException.WrongDimensions _) {
       return List.of();
     }
   }
@@ -262,6 +280,18 @@ public final class KeyCodec {
       keys.add(withClusteredKey(sink, row, rowId));
     }
     return keys;
+  }
+
+  private byte[] vectorKey(IntFunction<Object> row, long rowId) {
+    byte[] vector = (byte[]) row.apply(index.columns().getFirst().column());
+    ColumnDef column = firstColumn();
+    if (vector.length != column.type().length()) {
+      throw new EngineException.WrongDimensions(
+          column.name(), column.type().length() / Float.BYTES, vector.length / Float.BYTES);
+    }
+    ByteSink sink = new ByteSink(32 + Long.BYTES * own.length);
+    sink.putAll(VectorKeys.encode(vector, index.options().vector()));
+    return withClusteredKey(sink, row, rowId);
   }
 
   private List<byte[]> postings(IntFunction<Object> row, long rowId) {

@@ -35,7 +35,9 @@ record ExtensionFormat<T extends TableExtension>(
           new ExtensionFormat<>(
               3, ColumnAttributes.class, ColumnAttributes::write, ColumnAttributes::read),
           new ExtensionFormat<>(
-              4, IndexAttributes.class, IndexAttributes::write, IndexAttributes::read));
+              4, IndexAttributes.class, IndexAttributes::write, IndexAttributes::read),
+          new ExtensionFormat<>(
+              22, VectorAttributes.class, VectorAttributes::write, VectorAttributes::read));
 
   interface Writer<T> {
     void write(DataOutputStream out, T extension) throws IOException;

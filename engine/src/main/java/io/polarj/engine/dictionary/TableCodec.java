@@ -53,6 +53,7 @@ final class TableCodec {
       List<TableExtension> extensions = new ArrayList<>(def.extensions());
       ColumnAttributes.of(def).ifPresent(extensions::add);
       IndexAttributes.of(def).ifPresent(extensions::add);
+      VectorAttributes.of(def).ifPresent(extensions::add);
       out.writeByte(extensions.isEmpty() ? FORMAT : EXTENDED_FORMAT);
       out.writeLong(def.id());
       out.writeLong(def.version());
@@ -224,6 +225,7 @@ final class TableCodec {
       switch (extension) {
         case ColumnAttributes columns -> def = columns.applyTo(def);
         case IndexAttributes indexes -> def = indexes.applyTo(def);
+        case VectorAttributes vectors -> def = vectors.applyTo(def);
         default -> others.add(extension);
       }
     }

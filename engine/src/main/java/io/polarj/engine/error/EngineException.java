@@ -219,6 +219,17 @@ public sealed class EngineException extends RuntimeException {
     }
   }
 
+  /** A vector lacks some of its column's dimensions, which a VECTOR index does not allow. */
+  public static final class WrongDimensions extends EngineException {
+    private static final long serialVersionUID = 1L;
+
+    public WrongDimensions(String column, int expected, int actual) {
+      super(
+          "column '%s' has a VECTOR index, and needs exactly %d dimensions instead of %d"
+              .formatted(column, expected, actual));
+    }
+  }
+
   /** The volume is full. */
   public static final class NoSpace extends EngineException {
     private static final long serialVersionUID = 1L;

@@ -4,6 +4,7 @@ import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.NearestQuery;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
@@ -62,6 +63,12 @@ record PastTable(Table current, StoredTable stored, EngineTransaction reader) im
       boolean indexOnly,
       ReadMode mode) {
     return current.scan(reader, index, range, reverse, indexOnly, unlocked(mode));
+  }
+
+  @Override
+  public RowCursor nearest(
+      Transaction transaction, IndexDef index, NearestQuery query, ReadMode mode) {
+    return current.nearest(reader, index, query, unlocked(mode));
   }
 
   @Override

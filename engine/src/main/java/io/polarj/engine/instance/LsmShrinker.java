@@ -8,7 +8,6 @@ import io.polarj.engine.api.TableFile;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
-import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.lsm.block.LsmSizes;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.Partitioning;
@@ -138,7 +137,10 @@ public final class LsmShrinker implements AutoCloseable {
     try {
       boolean rebuilt =
           change(file).isPresent()
-              && rebuilds.run(name, () -> change(file), statement -> givesWay(statement, name));
+              && rebuilds.run(
+                  name,
+                  () -> change(file),
+                  statement -> thread.stopping() || rebuilds.delaysOthers(statement, name));
       if (rebuilt) {
         LOG.info("rebuilt a file of {} to release its free space", name);
       }
@@ -169,16 +171,6 @@ public final class LsmShrinker implements AutoCloseable {
     return table.id() == file.tableId()
         ? Optional.of(new TableChange(name, table, row -> row))
         : Optional.empty();
-  }
-
-  /** Once the table is locked, its statements wait only for the commit. */
-  private boolean givesWay(DdlStatement statement, ObjectName name) {
-    MetadataLocks locks = components.transactions.metadataLocks();
-    int waiting =
-        locks.waiting(name)
-            + locks.waiting(ObjectName.ofSchema(name.schema()))
-            + locks.waiting(MetadataLocks.GLOBAL);
-    return thread.stopping() || (waiting > 0 && !statement.blocksWriters(name));
   }
 
   /** Cancels the rebuild in progress, without waiting for the thread. */

@@ -83,9 +83,10 @@ final class PreparedChange {
   }
 
   /** Creates the empty trees that the change needs, and returns the target that fills them. */
-  Optional<BuildTarget> create() {
-    TableDef def = TableDefinitions.withoutCounter(change.definition());
-    TableDefinitions.require(def);
+  Optional<BuildTarget> create(TableBuilds builds) {
+    TableDef given = TableDefinitions.withoutCounter(change.definition());
+    TableDefinitions.require(given);
+    TableDef def = builds.train(given, index -> copies() || index.id() == 0, () -> tables.of(old));
     if (copies()) {
       kernel.throttle().awaitSpaceToBegin();
       StoredTable empty = ddl.createStorage(def).withBuiltLsn(_ -> true, 0);

@@ -143,7 +143,8 @@ final class PreparedTable {
       load(own, builds);
       return;
     }
-    SpaceReserve.use(own::create); // The table's own trees are empty or are filled by moveRows.
+    // The table's own trees are empty or are filled by moveRows.
+    SpaceReserve.use(() -> own.create(builds));
     changedLeaves.values().forEach(leaf -> load(leaf, builds));
     if (!movesRows() && !droppedLeaves.isEmpty()) {
       SpaceReserve.use(this::createLeaves); // TRUNCATE PARTITION frees space.
@@ -157,7 +158,7 @@ final class PreparedTable {
   }
 
   private static void load(PreparedChange storage, TableBuilds builds) {
-    Runnable load = () -> storage.create().ifPresent(target -> builds.load(storage, target));
+    Runnable load = () -> storage.create(builds).ifPresent(target -> builds.load(storage, target));
     if (storage.onlyCompacts()) {
       SpaceReserve.use(load);
     } else {

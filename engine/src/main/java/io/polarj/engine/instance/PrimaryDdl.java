@@ -2,6 +2,7 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.alter.ObservedContents;
 import io.polarj.engine.alter.SortSpace;
+import io.polarj.engine.alter.VectorTraining;
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogEdit;
 import io.polarj.engine.api.CatalogObjects;
@@ -30,6 +31,7 @@ import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.space.SpaceReserve;
 import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
@@ -279,6 +281,9 @@ public final class PrimaryDdl implements DdlEngine {
 
   private void requireFormat(TableDef def) {
     NewFeatures.firstIn(def).ifPresent(this::requireFormat);
+    if (def.columns().stream().anyMatch(column -> column.type().kind() == TypeKind.VECTOR)) {
+      requireFormat(FormatLevel.V0_7, "the type VECTOR");
+    }
   }
 
   private void requireFormat(String feature) {
@@ -361,7 +366,7 @@ public final class PrimaryDdl implements DdlEngine {
   private List<StoredTable> buildWithLeaves(TableDef given) {
     List<TableDef> defs;
     synchronized (dictionaryLock) {
-      defs = numberedWithLeaves(given);
+      defs = numberedWithLeaves(VectorTraining.untrained(given));
     }
     return files.create(defs);
   }

@@ -1,7 +1,10 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.BuildProgress;
+import io.polarj.engine.alter.OnlineBuild;
 import io.polarj.engine.alter.SettledTables;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.table.TableData;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -15,7 +18,12 @@ import java.util.function.LongSupplier;
  *
  * @param oldestSnapshot on any node, or of the flashback window
  */
-record QuietChange(LongSupplier oldestSnapshot, SettledTables settled, BooleanSupplier cancelled) {
+record QuietChange(LongSupplier oldestSnapshot, History history, BooleanSupplier cancelled) {
+  /** See {@link SettledTables#coverWindow}. */
+  interface History {
+    void cover(OnlineBuild build, TableData source, BuildProgress progress);
+  }
+
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   void checkNotCancelled() {

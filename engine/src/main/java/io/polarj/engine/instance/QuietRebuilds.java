@@ -4,9 +4,11 @@ import io.polarj.engine.alter.SettledTables;
 import io.polarj.engine.api.DdlRequest;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
+import io.polarj.engine.lock.MetadataLocks;
 import io.polarj.engine.trx.ReadView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -22,6 +24,44 @@ record QuietRebuilds(PrimaryComponents components, PrimaryDdl ddl, SettledTables
    */
   boolean run(
       ObjectName name, Supplier<Optional<TableChange>> due, Predicate<DdlStatement> cancelled) {
+    return runOnTerms(
+        name,
+        due,
+        statement ->
+            new QuietChange(
+                this::oldestSnapshot, settled::coverWindow, () -> cancelled.test(statement)));
+  }
+
+  /**
+   * Like {@link #run}, for a change that only rebuilds VECTOR indexes. It ignores older snapshots,
+   * because their searches can scan the table.
+   */
+  boolean runForVectorIndexes(
+      ObjectName name, Supplier<Optional<TableChange>> due, Predicate<DdlStatement> cancelled) {
+    return runOnTerms(
+        name,
+        due,
+        statement ->
+            new QuietChange(
+                () -> Long.MAX_VALUE, (_, _, _) -> {}, () -> cancelled.test(statement)));
+  }
+
+  /**
+   * Whether a statement waits for the rebuild. Once the table is locked, only the commit remains.
+   */
+  boolean delaysOthers(DdlStatement statement, ObjectName name) {
+    MetadataLocks locks = components.transactions.metadataLocks();
+    int waiting =
+        locks.waiting(name)
+            + locks.waiting(ObjectName.ofSchema(name.schema()))
+            + locks.waiting(MetadataLocks.GLOBAL);
+    return waiting > 0 && !statement.blocksWriters(name);
+  }
+
+  private boolean runOnTerms(
+      ObjectName name,
+      Supplier<Optional<TableChange>> due,
+      Function<DdlStatement, QuietChange> terms) {
     DdlRequest request =
         new DdlRequest(
             List.of(name),
@@ -35,9 +75,7 @@ record QuietRebuilds(PrimaryComponents components, PrimaryDdl ddl, SettledTables
         statement -> {
           Optional<TableChange> change = due.get();
           statement.owner().yieldInDeadlocks();
-          QuietChange terms =
-              new QuietChange(this::oldestSnapshot, settled, () -> cancelled.test(statement));
-          change.ifPresent(rebuild -> ddl.alterQuietly(statement, rebuild, terms));
+          change.ifPresent(rebuild -> ddl.alterQuietly(statement, rebuild, terms.apply(statement)));
           return change.isPresent();
         });
   }

@@ -4,11 +4,15 @@ import io.polarj.engine.alter.BuildProgress;
 import io.polarj.engine.alter.OnlineBuild;
 import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.alter.SortSpace;
+import io.polarj.engine.alter.VectorTraining;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.lock.MetadataMode;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableContents;
@@ -21,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
@@ -101,6 +107,19 @@ final class TableBuilds implements AutoCloseable {
     catchingUp = false;
   }
 
+  /** Gives the VECTOR indexes among those that will be built the centroids that suit the rows. */
+  TableDef train(TableDef table, Predicate<IndexDef> built, Supplier<EngineTable> source) {
+    if (table.indexes().stream()
+        .filter(built)
+        .noneMatch(index -> index.kind() == IndexKind.VECTOR)) {
+      return table;
+    }
+    TableDef[] trained = {table};
+    statement.runScan(
+        () -> trained[0] = new VectorTraining(source.get(), progress).trained(table, built));
+    return trained[0];
+  }
+
   /** Fills the trees of a change from the rows committed so far. */
   void load(PreparedChange change, BuildTarget target) {
     if (!target.repeatable()) {
@@ -110,7 +129,7 @@ final class TableBuilds implements AutoCloseable {
         new OnlineBuild(target, new RowLog(transactions), this::openSnapshot, progress);
     online.put(change, build);
     if (quiet != null) {
-      quiet.settled().coverWindow(build, target.source().data(), progress);
+      quiet.history().cover(build, target.source().data(), progress);
     }
     run(build::load);
     if (statement.blocksWriters(change.oldName())) {

@@ -1,9 +1,13 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +78,23 @@ final class TableDefinitions {
               "index " + index.name() + " has no column " + part.column());
         }
       }
+      if (index.kind() == IndexKind.VECTOR) {
+        requireVectorIndex(def, index);
+      }
+    }
+  }
+
+  private static void requireVectorIndex(TableDef def, IndexDef index) {
+    if (Partitioning.of(def) != null) {
+      throw new EngineException.NotSupported("a VECTOR index on a partitioned table");
+    }
+    ColumnDef column = def.columns().get(index.columns().getFirst().column());
+    if (index.unique()
+        || index.columns().size() > 1
+        || column.type().kind() != TypeKind.VECTOR
+        || column.nullable()) {
+      throw new IllegalArgumentException(
+          "index " + index.name() + " needs one VECTOR NOT NULL column, and cannot be unique");
     }
   }
 

@@ -13,6 +13,7 @@ public record TableJobs(
     StatisticsRefresher statisticsRefresher,
     PartitionArchiver archiver,
     LsmShrinker lsmShrinker,
+    VectorRetrainer vectorRetrainer,
     RetentionJob retention) {
   static TableJobs of(PrimaryEngine engine, PrimaryComponents components) {
     QuietRebuilds rebuilds =
@@ -29,6 +30,7 @@ public record TableJobs(
         refresher,
         new PartitionArchiver(components, rebuilds),
         new LsmShrinker(components, rebuilds, components.lsmSizes, refresher::refreshes),
+        new VectorRetrainer(components, rebuilds),
         new RetentionJob(components, engine.ddl().bin));
   }
 
@@ -37,6 +39,7 @@ public record TableJobs(
     statisticsRefresher.stop();
     archiver.stop();
     lsmShrinker.stop();
+    vectorRetrainer.stop();
     retention.stop();
   }
 
@@ -44,6 +47,7 @@ public record TableJobs(
     statisticsRefresher.close();
     archiver.close();
     lsmShrinker.close();
+    vectorRetrainer.close();
     retention.close();
   }
 }

@@ -12,11 +12,14 @@ public enum IndexKind {
    * One entry for each element of an array, or one with NULL if there is none. The element precedes
    * the other columns in the key; see {@link ArrayValues}.
    */
-  MULTI_VALUED;
+  MULTI_VALUED,
+
+  /** One entry, with the nearest of the index's {@link Centroids} and a short code of the value. */
+  VECTOR;
 
   /** Whether SQL has a keyword for this kind. The others are reported as BTREE. */
   public boolean isSearch() {
-    return this == FULLTEXT || this == SPATIAL;
+    return this == FULLTEXT || this == SPATIAL || this == VECTOR;
   }
 
   public String sqlName() {

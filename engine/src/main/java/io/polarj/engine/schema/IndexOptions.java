@@ -11,6 +11,7 @@ package io.polarj.engine.schema;
  * @param extendedKeys whether the keys can hold partial dates and values of any length. The engine
  *     sets this when it creates the index; see {@link KeyVersions#created}.
  * @param grid how a SPATIAL index finds its cells
+ * @param vector how a VECTOR index finds its cells
  */
 public record IndexOptions(
     String comment,
@@ -20,9 +21,31 @@ public record IndexOptions(
     IndexKind kind,
     WordRules words,
     boolean extendedKeys,
-    CellGrid grid) {
+    CellGrid grid,
+    VectorOptions vector) {
   public static final IndexOptions DEFAULT = new IndexOptions("", true, false, false);
   public static final IndexOptions IMPLICIT = new IndexOptions("", true, false, true);
+
+  public IndexOptions(
+      String comment,
+      boolean visible,
+      boolean usingBtree,
+      boolean implicit,
+      IndexKind kind,
+      WordRules words,
+      boolean extendedKeys,
+      CellGrid grid) {
+    this(
+        comment,
+        visible,
+        usingBtree,
+        implicit,
+        kind,
+        words,
+        extendedKeys,
+        grid,
+        VectorOptions.DEFAULT);
+  }
 
   public IndexOptions(
       String comment,
@@ -46,36 +69,46 @@ public record IndexOptions(
 
   public IndexOptions withKind(IndexKind value) {
     return new IndexOptions(
-        comment, visible, usingBtree, implicit, value, words, extendedKeys, grid);
+        comment, visible, usingBtree, implicit, value, words, extendedKeys, grid, vector);
   }
 
   public IndexOptions withComment(String text) {
-    return new IndexOptions(text, visible, usingBtree, implicit, kind, words, extendedKeys, grid);
+    return new IndexOptions(
+        text, visible, usingBtree, implicit, kind, words, extendedKeys, grid, vector);
   }
 
   public IndexOptions withVisible(boolean value) {
-    return new IndexOptions(comment, value, usingBtree, implicit, kind, words, extendedKeys, grid);
+    return new IndexOptions(
+        comment, value, usingBtree, implicit, kind, words, extendedKeys, grid, vector);
   }
 
   public IndexOptions withUsingBtree() {
-    return new IndexOptions(comment, visible, true, implicit, kind, words, extendedKeys, grid);
+    return new IndexOptions(
+        comment, visible, true, implicit, kind, words, extendedKeys, grid, vector);
   }
 
   public IndexOptions explicit() {
-    return new IndexOptions(comment, visible, usingBtree, false, kind, words, extendedKeys, grid);
+    return new IndexOptions(
+        comment, visible, usingBtree, false, kind, words, extendedKeys, grid, vector);
   }
 
   public IndexOptions withWords(WordRules value) {
     return new IndexOptions(
-        comment, visible, usingBtree, implicit, kind, value, extendedKeys, grid);
+        comment, visible, usingBtree, implicit, kind, value, extendedKeys, grid, vector);
   }
 
   public IndexOptions withExtendedKeys(boolean value) {
-    return new IndexOptions(comment, visible, usingBtree, implicit, kind, words, value, grid);
+    return new IndexOptions(
+        comment, visible, usingBtree, implicit, kind, words, value, grid, vector);
   }
 
   public IndexOptions withGrid(CellGrid value) {
     return new IndexOptions(
-        comment, visible, usingBtree, implicit, kind, words, extendedKeys, value);
+        comment, visible, usingBtree, implicit, kind, words, extendedKeys, value, vector);
+  }
+
+  public IndexOptions withVector(VectorOptions value) {
+    return new IndexOptions(
+        comment, visible, usingBtree, implicit, kind, words, extendedKeys, grid, value);
   }
 }

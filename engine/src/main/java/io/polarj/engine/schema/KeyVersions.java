@@ -34,7 +34,11 @@ public final class KeyVersions {
   public static IndexDef like(IndexDef existing, IndexDef index) {
     IndexOptions kept = existing.options();
     return index.withOptions(
-        index.options().withExtendedKeys(kept.extendedKeys()).withGrid(kept.grid()));
+        index
+            .options()
+            .withExtendedKeys(kept.extendedKeys())
+            .withGrid(kept.grid())
+            .withVector(kept.vector()));
   }
 
   private static boolean hasExtendedForm(ColumnType type) {

@@ -43,5 +43,8 @@ public enum TypeKind {
    * A {@code byte[]} in MySQL's form. The column's length is a WKB type code, and its scale an SRID
    * or -1.
    */
-  GEOMETRY
+  GEOMETRY,
+
+  /** A {@code byte[]} of little-endian floats. The column's length is the maximum, in bytes. */
+  VECTOR
 }

@@ -4,6 +4,7 @@ import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.LockMode;
+import io.polarj.engine.api.NearestQuery;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowBatch;
@@ -54,6 +55,7 @@ public final class EngineTable implements Table {
   private final AutoIncrementSequence sequence;
   private final ColumnCache columnCache;
   private CachedTable cachedColumns;
+  private volatile boolean changed = true;
 
   public EngineTable(
       TableData table,
@@ -76,6 +78,15 @@ public final class EngineTable implements Table {
   /** The rows changed under this definition since it was opened or last analyzed. */
   public LongAdder changedRows() {
     return changedRows;
+  }
+
+  /** Whether this is the first call, or a row has changed since the last. For one thread. */
+  public boolean takeChanged() {
+    boolean result = changed;
+    if (result) {
+      changed = false;
+    }
+    return result;
   }
 
   public RowCount rowCount() {
@@ -212,6 +223,29 @@ public final class EngineTable implements Table {
   }
 
   @Override
+  public RowCursor nearest(
+      Transaction transaction, IndexDef index, NearestQuery query, ReadMode mode) {
+    if (mode.lock() != LockMode.NONE) {
+      throw new IllegalArgumentException("a search for the nearest rows cannot lock");
+    }
+    EngineTransaction own = engine(transaction);
+    beginRead(own, mode);
+    IndexTree tree = table.index(index);
+    long snapshot = snapshot(own, table.clustered());
+    if (query.count() <= 0) {
+      return new EmptyCursor();
+    }
+    // Retraining replaces the tree without regard for open snapshots.
+    if (snapshot < tree.builtLsn() || query.count() > NearestQuery.MAX_COUNT) {
+      return scan(own, def().primary(), KeyRange.ALL, false, false, mode);
+    }
+    if (own.readsUncommitted()) {
+      own.deferral().observeEntries(table.id());
+    }
+    return new NearestCursor(table, tree, reader, own, snapshot, query, mode, counts.read);
+  }
+
+  @Override
   public ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
     EngineTransaction own = engine(transaction);
     beginRead(own, ReadMode.SNAPSHOT);
@@ -279,6 +313,9 @@ public final class EngineTable implements Table {
   private void afterChange(LongAdder kind) {
     kind.increment();
     changedRows.increment();
+    if (!changed) {
+      changed = true;
+    }
     table.throttle();
   }
 

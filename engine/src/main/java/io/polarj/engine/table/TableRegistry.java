@@ -13,6 +13,7 @@ import io.polarj.engine.lsm.block.RecordFormat;
 import io.polarj.engine.mtr.MtrSource;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexStructure;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
@@ -20,6 +21,8 @@ import io.polarj.engine.trx.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
@@ -30,6 +33,10 @@ import java.util.function.LongFunction;
  */
 public final class TableRegistry {
   private final ConcurrentHashMap<Long, EngineTable> open = new ConcurrentHashMap<>();
+
+  /** The ids of the open tables that have a VECTOR index. */
+  private final Set<Long> vectorIndexed = ConcurrentHashMap.newKeySet();
+
   private final Transactions transactions;
   private final MtrSource mtrs;
   private final TreeLatches latches;
@@ -100,7 +107,21 @@ public final class TableRegistry {
         (id, present) ->
             present != null && present.def().version() >= stored.def().version()
                 ? present
-                : build(stored, present));
+                : open(stored, present));
+  }
+
+  private EngineTable open(StoredTable stored, EngineTable before) {
+    if (stored.def().indexes().stream().anyMatch(index -> index.kind() == IndexKind.VECTOR)) {
+      vectorIndexed.add(stored.id());
+    } else {
+      vectorIndexed.remove(stored.id());
+    }
+    return build(stored, before);
+  }
+
+  /** The open tables that have a VECTOR index. */
+  public List<EngineTable> withVectorIndexes() {
+    return vectorIndexed.stream().map(open::get).filter(Objects::nonNull).toList();
   }
 
   /** The data of {@code current} under a definition that has not been committed. */
@@ -173,6 +194,7 @@ public final class TableRegistry {
    */
   public void discard(long id) {
     EngineTable table = open.remove(id);
+    vectorIndexed.remove(id);
     if (table != null) {
       table.data().discard();
       columnCache.drop(id);

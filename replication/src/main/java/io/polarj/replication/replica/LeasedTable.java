@@ -3,6 +3,7 @@ package io.polarj.replication.replica;
 import io.polarj.engine.api.ColumnScan;
 import io.polarj.engine.api.EncodedKey;
 import io.polarj.engine.api.KeyRange;
+import io.polarj.engine.api.NearestQuery;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
@@ -75,6 +76,13 @@ final class LeasedTable implements Table {
   }
 
   @Override
+  public RowCursor nearest(
+      Transaction transaction, IndexDef index, NearestQuery query, ReadMode mode) {
+    LeasedTransaction own = leased(transaction);
+    return new LeasedCursor(own, own.read(() -> inner.nearest(own.inner(), index, query, mode)));
+  }
+
+  @Override
   public ColumnScan scanColumns(Transaction transaction, List<KeyRange> ranges, int[] columns) {
     LeasedTransaction own = leased(transaction);
     ColumnScan scan = own.read(() -> inner.scanColumns(own.inner(), ranges, columns));
@@ -106,6 +114,11 @@ final class LeasedTable implements Table {
     @Override
     public Row next() {
       return transaction.read(inner::next);
+    }
+
+    @Override
+    public void acceptRow() {
+      inner.acceptRow();
     }
 
     @Override

@@ -190,6 +190,7 @@ final class SqlFront {
       primary.ddl().spillSpace(node.spillSpace());
       primary.jobs().archiver().start();
       primary.jobs().lsmShrinker().start();
+      primary.jobs().vectorRetrainer().start();
       binlog.applyTo(primary);
       retention.applyTo(primary);
       primary
