@@ -214,6 +214,8 @@ IndexKind SearchIndexKind() :
 }
 {
     <FULLTEXT> { return IndexKind.FULLTEXT; } | <SPATIAL> { return IndexKind.SPATIAL; }
+|
+    <VECTOR> { clause(Outline.Kind.VECTOR_KEY, token); return IndexKind.VECTOR; }
 }
 
 /** As in InnoDB, USING HASH also creates a B+tree. */
@@ -251,8 +253,32 @@ IndexOptions MoreIndexOptions(IndexOptions options) :
         parser = Name() { options = Statement.IndexSpec.withParser(options, parser); }
     |
         visible = Visibility() { options = options.withVisible(visible); }
+    |
+        options = VectorOption(options)
     )*
     { return options; }
+}
+
+/** DISTANCE or M. MariaDB's SHOW CREATE TABLE quotes their names. */
+IndexOptions VectorOption(IndexOptions options) :
+{
+    final Token first = getToken(1);
+    final String metric;
+}
+{
+    { require(options.kind() == IndexKind.VECTOR && first.image.matches("(?i)DISTANCE|M")); }
+    ( <IDENTIFIER> | <M> ) [ <EQ> ]
+    {
+        if (first.image.equalsIgnoreCase("M")) {
+            require(lexed(1).kind() == TokenKind.INTEGER || lexed(1).kind() == TokenKind.STRING);
+            getNextToken();
+            option(SqlOption.VECTOR_NEIGHBORS, first);
+            return options;
+        }
+        metric = Word();
+        clause(Outline.Kind.VECTOR_METRIC, first);
+        return Statement.IndexSpec.withMetric(options, metric);
+    }
 }
 
 List<Statement.IndexPart> KeyParts(boolean ordered) :

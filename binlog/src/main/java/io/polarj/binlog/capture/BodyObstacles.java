@@ -39,7 +39,10 @@ final class BodyObstacles {
         .forEach(assigned -> body.checkVariable(assigned.name()));
     outline.nested().forEach(body::checkStatement);
     outline.trees().forEach(tree -> body.check(() -> SyntaxCheck.run(tree)));
-    Mysql9Functions.removed(Lexer.tokens(outline.text(), outline.lexerOptions()))
+    List<Token> tokens = Lexer.tokens(outline.text(), outline.lexerOptions());
+    Mysql9Functions.ofVectors(tokens)
+        .ifPresent(call -> body.obstacles.add("MySQL 8.4 lacks " + call));
+    Mysql9Functions.removed(tokens)
         .ifPresent(
             call -> body.obstacles.add("MySQL 9.6 needs component_classic_hashing for " + call));
     return body.obstacles;

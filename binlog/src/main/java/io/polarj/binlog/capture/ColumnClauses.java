@@ -123,7 +123,9 @@ record ColumnClauses(StatementText text, Outline outline, boolean strict) {
           case "NCHAR", "NVARCHAR", "NATIONAL" -> !charsets.isEmpty();
           default -> false;
         };
-    if (refused) {
+    if (type.kind() == TypeKind.VECTOR) {
+      text.replace(written, "BLOB");
+    } else if (refused) {
       text.replace(written, TypeText.full(type));
     }
     if (refused || text.at(name).is("SERIAL")) {

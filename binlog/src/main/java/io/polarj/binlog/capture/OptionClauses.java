@@ -109,7 +109,7 @@ record OptionClauses(StatementText text, Outline outline) {
       case CHECK_MODE -> matches(option, "QUICK|FAST|MEDIUM|EXTENDED|CHANGED|FOR UPGRADE|USE_FRM");
       case COLD_STORAGE, HOT_PARTITIONS, PAGE_CHECKSUM, TRANSACTIONAL -> false;
       case PASSWORD, SECONDARY_ENGINE, SECONDARY_ENGINE_ATTRIBUTE -> false;
-      case TABLE_OPTION_OF_DATABASE, TYPE_ATTRIBUTE, EMPTY_PREFIX -> false;
+      case TABLE_OPTION_OF_DATABASE, TYPE_ATTRIBUTE, EMPTY_PREFIX, VECTOR_NEIGHBORS -> false;
       // MySQL ignores these too, but takes them only in certain places or with certain values.
       case COLUMN_FORMAT, COLUMN_STORAGE, INLINE_REFERENCES, MATCH, NO_WRITE_TO_BINLOG -> false;
       default -> true;

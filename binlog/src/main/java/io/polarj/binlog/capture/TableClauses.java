@@ -26,6 +26,8 @@ record TableClauses(StatementText text, Outline outline) {
           .filter(i -> text.isAny(i, "ASC", "DESC"))
           .forEach(i -> text.remove(i, i));
     }
+    outline.clauses(Kind.VECTOR_KEY).forEach(this::indexPrefixOfBlob);
+    outline.clauses(Kind.VECTOR_METRIC).forEach(metric -> text.remove(metric.span()));
     for (Clause references : outline.clauses(Kind.REFERENCES)) {
       text.keepLast(outline.spans(Kind.ON_DELETE_ACTION, references.span()));
       text.keepLast(outline.spans(Kind.ON_UPDATE_ACTION, references.span()));
@@ -33,6 +35,16 @@ record TableClauses(StatementText text, Outline outline) {
     if (text.at(1).is("INDEX") && text.at(2).is("PRIMARY")) {
       text.replace(2, 2, "`PRIMARY`");
     }
+  }
+
+  /** Replaces a VECTOR index with a small ordinary one, which later statements can name. */
+  private void indexPrefixOfBlob(Clause keyword) {
+    int position = text.first(keyword.span());
+    text.remove(position, position);
+    while (!text.at(position).isOperator("(")) {
+      position++;
+    }
+    text.insertAfter(position + 1, "(" + Float.BYTES + ")");
   }
 
   /** MySQL cannot make every change with the algorithm or the lock that PolarJ can. */

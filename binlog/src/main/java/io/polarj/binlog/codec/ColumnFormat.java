@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 record ColumnFormat(int type, int metadata, ValueWriter writer, ValueReader reader) {
   private static final long BASE_YEAR = 1900;
 
+  /** Only read. MySQL 8.4 and most consumers lack the type, so vectors are logged as BLOBs. */
+  private static final int MYSQL_VECTOR = 242;
+
   interface ValueWriter {
     /** The value is not null, and has the Java class of the column's type. */
     void write(FieldWriter out, Object value);
@@ -100,7 +103,7 @@ record ColumnFormat(int type, int metadata, ValueWriter writer, ValueReader read
       case VARCHAR, VARBINARY ->
           string(type, FieldType.VARCHAR, maxBytes(type), lengthBytes(maxBytes(type)));
       case TINYTEXT, TINYBLOB -> string(type, FieldType.BLOB, 1, 1);
-      case TEXT, BLOB -> string(type, FieldType.BLOB, 2, 2);
+      case TEXT, BLOB, VECTOR -> string(type, FieldType.BLOB, 2, 2);
       case MEDIUMTEXT, MEDIUMBLOB -> string(type, FieldType.BLOB, 3, 3);
       case LONGTEXT, LONGBLOB -> string(type, FieldType.BLOB, 4, 4);
       case GEOMETRY -> string(type, FieldType.GEOMETRY, 4, 4);
@@ -141,6 +144,12 @@ record ColumnFormat(int type, int metadata, ValueWriter writer, ValueReader read
     if (type == FieldType.BLOB && metadata == 4 && own.type == FieldType.JSON) {
       return (in, column) -> column.convert(in.text(in.unsigned(4))); // MariaDB's JSON
     }
+    if (local.kind() == TypeKind.VECTOR && type == FieldType.VARCHAR) {
+      return stringReader(lengthBytes(metadata)); // MariaDB's VECTOR
+    }
+    if (type == MYSQL_VECTOR) {
+      return local.kind() == TypeKind.VECTOR && metadata <= 4 ? stringReader(metadata) : null;
+    }
     if (!own.string() || (type == FieldType.BLOB) != (own.type == FieldType.BLOB)) {
       return null;
     }
@@ -157,7 +166,7 @@ record ColumnFormat(int type, int metadata, ValueWriter writer, ValueReader read
       case FieldType.NEWDECIMAL, FieldType.BIT, FieldType.VARCHAR, FieldType.STRING -> 2;
       case FieldType.FLOAT, FieldType.DOUBLE, FieldType.BLOB, FieldType.JSON, FieldType.GEOMETRY ->
           1;
-      case FieldType.TIME2, FieldType.DATETIME2, FieldType.TIMESTAMP2 -> 1;
+      case FieldType.TIME2, FieldType.DATETIME2, FieldType.TIMESTAMP2, MYSQL_VECTOR -> 1;
       default -> 0;
     };
   }

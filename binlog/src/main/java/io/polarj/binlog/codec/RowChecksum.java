@@ -63,7 +63,7 @@ public final class RowChecksum {
   private static boolean varies(ColumnType type) {
     return switch (type.kind()) {
       case VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON, GEOMETRY -> true;
-      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> true;
+      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, VECTOR -> true;
       default -> false;
     };
   }

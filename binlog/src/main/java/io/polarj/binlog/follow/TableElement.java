@@ -75,6 +75,8 @@ record TableElement(LoggedStatement statement, int from, int end, boolean listed
   boolean definesColumn() {
     return Set.of("ADD", "MODIFY", "CHANGE").contains(verb())
         && !NOT_COLUMNS.contains(statement.word(body()))
+        && !(statement.word(body()).equals("VECTOR")
+            && Set.of("INDEX", "KEY").contains(statement.word(body() + 1)))
         && typeAt() < end;
   }
 

@@ -13,6 +13,7 @@ import io.polarj.sql.expr.SharedOperand;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.Volatility;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.parse.ast.CastType;
@@ -169,6 +170,8 @@ final class ExpressionBinder {
       case SqlCall e when MatchBinder.accepts(e) -> new MatchBinder(bind, scope, this).match(e);
       case SqlCall e when e.getOperator() instanceof ProgramOperator operator ->
           bind.rex.makeCall(operator, bindAll(e.getOperandList()));
+      case SqlCall e when VectorFunctions.BY_INDEX.equals(Expressions.function(e)) ->
+          new MatchBinder(bind, scope, this).distance(e);
       case SqlCall e -> call(e);
       default -> throw SqlError.OPERAND_COLUMNS.with(1);
     };

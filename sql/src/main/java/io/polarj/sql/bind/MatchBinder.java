@@ -5,17 +5,21 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.VectorMetric;
 import io.polarj.sql.bind.validate.ColumnName;
 import io.polarj.sql.bind.validate.Expressions;
 import io.polarj.sql.bind.validate.PolarTable;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.VectorError;
 import io.polarj.sql.expr.MatchFunction;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.value.fulltext.SearchRequest;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
@@ -30,14 +34,23 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Binds MATCH ... AGAINST to the FULLTEXT index that has exactly the listed columns. Boolean mode
- * needs none on tables that are declared MyISAM.
+ * Binds the functions that depend on an index. MATCH ... AGAINST needs the FULLTEXT index that has
+ * exactly the listed columns, except in boolean mode on tables that are declared MyISAM.
+ * VEC_DISTANCE takes the metric of a VECTOR index.
  */
 record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expressions) {
   /** A column of a base table. */
   private record Origin(TableScan scan, int column) {
     PolarTable table() {
       return scan.getTable().unwrap(PolarTable.class);
+    }
+
+    /** The metrics of the column's VECTOR indexes. */
+    Stream<VectorMetric> metrics() {
+      return table().def().indexes().stream()
+          .filter(index -> index.kind() == IndexKind.VECTOR)
+          .filter(index -> index.columns().getFirst().column() == column)
+          .map(index -> index.options().vector().metric());
     }
 
     boolean isMyisam() {
@@ -76,6 +89,22 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
         new MatchFunction(Expressions.function(call), table, past, index), operands);
   }
 
+  RexNode distance(SqlCall call) {
+    VectorMetric metric =
+        call.getOperandList().stream()
+            .filter(SqlIdentifier.class::isInstance)
+            .map(name -> scope.find(ColumnName.of((SqlIdentifier) name)))
+            .filter(field -> field >= 0 && scope.source() != null)
+            .flatMap(field -> trace(scope.source(), field).stream())
+            .flatMap(Origin::metrics)
+            .findFirst()
+            .orElseThrow(VectorError.METRIC_WITHOUT_INDEX::with);
+    List<RexNode> operands = new ArrayList<>(expressions.bindAll(call.getOperandList()));
+    operands.add(bind.rex.constant(metric.name()));
+    return bind.rex.makeCall(
+        bind.validator.typeOf(call), FunctionLibrary.find(VectorFunctions.BY_NAME), operands);
+  }
+
   private RexNode unindexed(SqlNode text, List<SqlNode> columns) {
     bind.searchesWithoutIndex = true;
     List<RexNode> operands = new ArrayList<>(List.of(searchText(text)));
@@ -99,13 +128,13 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
     if (field < 0) {
       throw SqlError.WRONG_ARGUMENTS.with("MATCH");
     }
-    return trace(scope.source(), field);
+    return trace(scope.source(), field).orElseThrow(SqlError.FT_MATCHING_KEY_NOT_FOUND::with);
   }
 
   /** Follows a field through joins, views and derived tables. */
-  private static Origin trace(RelNode rel, int field) {
+  private static Optional<Origin> trace(RelNode rel, int field) {
     return switch (rel) {
-      case TableScan scan -> new Origin(scan, field);
+      case TableScan scan -> Optional.of(new Origin(scan, field));
       case Project project when project.getProjects().get(field) instanceof RexInputRef input ->
           trace(project.getInput(), input.getIndex());
       case Filter _, Sort _ -> trace(rel.getInput(0), field);
@@ -113,7 +142,7 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
         int width = join.getLeft().getRowType().getFieldCount();
         yield field < width ? trace(join.getLeft(), field) : trace(join.getRight(), field - width);
       }
-      default -> throw SqlError.FT_MATCHING_KEY_NOT_FOUND.with();
+      default -> Optional.empty();
     };
   }
 

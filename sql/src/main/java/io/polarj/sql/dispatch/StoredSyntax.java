@@ -58,6 +58,16 @@ final class StoredSyntax {
   private static final Map<String, Pattern> SINCE_0_7 =
       Map.of(
           "STATEMENT_DIGEST", Pattern.compile("(?<! \\.) STATEMENT_DIGEST \\("),
+          "vectors",
+              Pattern.compile(
+                  """
+                  (?<!\\ \\.|\\ KEY|\\ INDEX|\\ FUNCTION)\\ (
+                      ((STRING_TO|TO|FROM)_VECTOR|VECTOR_(DIM|TO_STRING|DISTANCE)|VEC_(FROMTEXT|TOTEXT|DISTANCE\\w*))\\ \\(
+                    | VECTOR\\ (\\(\\ \\d+\\ \\)|INDEX|KEY) | (RETURNS|DECLARE\\ \\S+)\\ VECTOR
+                    | POLARJ_VECTOR_SEARCH_EFFORT
+                  )\\x20
+                  """,
+                  Pattern.COMMENTS),
           "GROUP BY ROLLUP (...)", Pattern.compile(" GROUP BY ROLLUP \\("),
           "EXPLAIN with INTO or FOR SCHEMA",
               Pattern.compile(

@@ -72,6 +72,11 @@ public final class EngineErrors {
       case EngineException.TooLarge large ->
           new SqlException(
               SqlError.TOO_BIG_ROWSIZE, "Row size too large. " + large.getMessage(), e);
+      case EngineException.WrongDimensions _ ->
+          new SqlException(
+              VectorError.WRONG_DIMENSIONS,
+              VectorError.WRONG_DIMENSIONS.message(e.getMessage()),
+              e);
       case EngineException.NoSpace full when table.isEmpty() ->
           error(e, SqlError.DISK_FULL, full.getMessage());
       case EngineException.NoSpace full ->

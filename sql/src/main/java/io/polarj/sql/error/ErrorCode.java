@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** A MySQL error that PolarJ raises. */
 public sealed interface ErrorCode
-    permits SqlError, Deprecation, PartitionError, ReplicationError, SpatialError {
+    permits SqlError, Deprecation, PartitionError, ReplicationError, SpatialError, VectorError {
   /** The error's number, its SQLSTATE, and its message as a pattern of {@link String#format}. */
   record Definition(int code, String sqlState, String pattern) {}
 

@@ -15,5 +15,7 @@ public enum AccessType {
   LOOSE_SCAN,
   /** Ranges of several indexes. */
   UNION,
-  FULLTEXT
+  FULLTEXT,
+  /** An approximate search for the nearest rows. */
+  VECTOR
 }

@@ -13,8 +13,10 @@ import io.polarj.sql.expr.MatchFunction;
  * @param acceptsUnmatched whether the condition also holds for a relevance of 0, as {@code MATCH
  *     ... > ?} can
  */
-public record FullTextScan(MatchFunction match, Expr text, Expr acceptsUnmatched) {
-  RowCursor open(Execution execution, Table table, ReadMode mode) {
+public record FullTextScan(MatchFunction match, Expr text, Expr acceptsUnmatched)
+    implements SearchScan {
+  @Override
+  public RowCursor open(Execution execution, Table table, ReadMode mode) {
     if (acceptsUnmatched.holds(Execution.NO_ROW, execution)) {
       return table.scan(
           execution.transaction(), table.def().primary(), KeyRange.ALL, false, false, mode);

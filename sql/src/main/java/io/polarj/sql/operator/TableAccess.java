@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param textOffset where the text of the statement, or of a view, refers to it
  * @param keys null reads the whole index. For a union, they only show whether a row can match.
  * @param partitions null unless the table is partitioned
- * @param search null except for a FULLTEXT index
+ * @param search null except for a FULLTEXT or VECTOR index
  * @param union the branches of an index union, and otherwise empty
  * @param tableScan whether the whole table is read with no help from any key
  * @param updates whether an UPDATE changes the rows while they are read. The scan is then
@@ -47,7 +47,7 @@ public record TableAccess(
     AccessType type,
     KeyPlan keys,
     PartitionPlan partitions,
-    FullTextScan search,
+    SearchScan search,
     List<TableAccess> union,
     boolean reverse,
     boolean indexOnly,
@@ -99,7 +99,7 @@ public record TableAccess(
   /** Whether the ranges can hold several entries of one row. */
   boolean repeatsRows() {
     return switch (index.kind()) {
-      case BTREE, FULLTEXT -> false;
+      case BTREE, FULLTEXT, VECTOR -> false;
       case MULTI_VALUED -> true;
       case SPATIAL ->
           GeometryType.of(def.columns().get(index.columns().getFirst().column()).type())
@@ -296,6 +296,7 @@ public record TableAccess(
               case LOOSE_SCAN -> "Index skip scan for grouping";
               case UNION -> "Deduplicate rows of index range scans";
               case FULLTEXT -> "Full-text index search";
+              case VECTOR -> "Approximate vector search";
             });
     text.append(" on ").append(def.name());
     if (type != AccessType.SCAN || !index.primary()) {
@@ -395,6 +396,7 @@ public record TableAccess(
         Object[] values =
             read(row, outer, execution, cursor.readsAhead() ? locks(execution) : locks);
         if (values != null && (wanted == null || wanted.test(row))) {
+          cursor.acceptRow();
           return values;
         }
       }

@@ -350,6 +350,9 @@ final class MySqlTokenSource extends SqlParserImplTokenManager
    * where it expects an identifier.
    */
   private int ddlKeyword(Token token) {
+    if (token.is("VECTOR") && !ahead(1).is("INDEX") && !ahead(1).is("KEY")) {
+      return SqlParserImplConstants.IDENTIFIER;
+    }
     int literal = ahead(1).kind() == TokenKind.STRING ? withoutCall(token.upper()) : -1;
     return literal >= 0
         ? literal

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
@@ -158,7 +159,7 @@ public final class QueryPlanner extends LevelPlanner {
     context().step();
     return switch (rel) {
       case Filter filter -> filter(filter, request);
-      case Project project -> project(project, request);
+      case Project project -> project(project, request, below -> plan(project.getInput(), below));
       case TableScan scan -> scan(scan, 0, width(scan), request);
       case Join join -> new JoinPlanner(this, join, request).plan();
       case Sort sort -> new SortPlanner(this).plan(sort, request);
@@ -197,7 +198,14 @@ public final class QueryPlanner extends LevelPlanner {
             .plan();
   }
 
-  private Planned project(Project project, Request request) {
+  /** Plans any projections at the top of a tree, and leaves the rest to {@code source}. */
+  Planned projections(RelNode rel, Request request, Function<Request, Planned> source) {
+    return rel instanceof Project project
+        ? project(project, request, below -> projections(project.getInput(), below, source))
+        : source.apply(request);
+  }
+
+  private Planned project(Project project, Request request, Function<Request, Planned> source) {
     List<RexNode> projects = project.getProjects();
     // LogicalRewrites has already pushed down every condition that can pass the projection.
     List<RexNode> kept = request.conditions();
@@ -230,7 +238,7 @@ public final class QueryPlanner extends LevelPlanner {
             List.of(),
             orderBelow(projects, order),
             kept.isEmpty() ? request.rowsRead() : Double.POSITIVE_INFINITY);
-    Planned input = plan(project.getInput(), below);
+    Planned input = source.apply(below);
     for (int i = 0; i < projects.size(); i++) {
       if (from[i] < 0) {
         expressions[i] =

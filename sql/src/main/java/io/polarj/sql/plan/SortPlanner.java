@@ -4,7 +4,7 @@ import io.polarj.sql.operator.PlanNode;
 import io.polarj.sql.operator.order.LimitNode;
 import io.polarj.sql.operator.order.Limits;
 import io.polarj.sql.operator.order.SortNode;
-import io.polarj.sql.plan.access.LevelPlanner;
+import io.polarj.sql.plan.access.VectorSearch;
 import io.polarj.sql.plan.analysis.Orders;
 import io.polarj.sql.plan.analysis.Request;
 import io.polarj.sql.plan.analysis.Subtree;
@@ -25,9 +25,9 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /** Plans ORDER BY and LIMIT. */
 final class SortPlanner {
-  private final LevelPlanner planner;
+  private final QueryPlanner planner;
 
-  SortPlanner(LevelPlanner planner) {
+  SortPlanner(QueryPlanner planner) {
     this.planner = planner;
   }
 
@@ -69,14 +69,13 @@ final class SortPlanner {
     if (source instanceof Join && sort.fetch != null && !collations.isEmpty()) {
       planner.context().addSortedPage(source);
     }
+    Request below =
+        new Request(
+            request.needs().plus(keys).plus(planner.fields(kept)), List.of(), deciding, rowsRead);
     Planned input =
-        planner.plan(
-            sort.getInput(),
-            new Request(
-                request.needs().plus(keys).plus(planner.fields(kept)),
-                List.of(),
-                deciding,
-                rowsRead));
+        VectorSearch.of(planner, sort)
+            .map(search -> planner.projections(sort.getInput(), below, search::plan))
+            .orElseGet(() -> planner.plan(sort.getInput(), below));
     Limits limits = planner.limits(sort);
     double rows = Math.min(input.rows(), limit);
 

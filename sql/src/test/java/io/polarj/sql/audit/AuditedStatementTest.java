@@ -7,6 +7,7 @@ import io.polarj.sql.bind.validate.BuiltInFunctions;
 import io.polarj.sql.corpus.Corpus;
 import io.polarj.sql.corpus.Example;
 import io.polarj.sql.error.SqlException;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.metadata.account.AccountName;
 import io.polarj.sql.parse.MySqlParser;
 import io.polarj.sql.parse.ParserOptions;
@@ -55,6 +56,7 @@ final class AuditedStatementTest {
     Set<String> names = new HashSet<>(BuiltInFunctions.scalar());
     names.addAll(BuiltInFunctions.aggregate());
     names.addAll(BuiltInFunctions.window());
+    names.removeAll(VectorFunctions.NAMES); // Stored functions can have these names.
     assertThat(BuiltInNames.FUNCTIONS).containsExactlyInAnyOrderElementsOf(names);
   }
 

@@ -225,6 +225,11 @@ final class CatalogReader implements SqlValidatorCatalogReader {
     return type.isInstance(this) ? type.cast(this) : null;
   }
 
+  boolean callsStoredFunction(SqlCall call) {
+    return StoredFunctions.isCalledBy(call)
+        || StoredFunctions.overridesBuiltIn(call, lookup, session.currentSchema());
+  }
+
   SqlCall storedFunction(SqlCall call) {
     session.preferPrimary(); // The function may write.
     SqlCall resolved = StoredFunctions.resolve(call, lookup, session.currentSchema(), views);

@@ -395,7 +395,7 @@ public final class MySqlValidator extends SqlValidatorImpl {
   }
 
   SqlCall resolved(SqlCall function) {
-    return StoredFunctions.isCalledBy(function)
+    return catalog.callsStoredFunction(function)
         ? catalog.storedFunction(function)
         : FunctionTable.INSTANCE.resolved(function);
   }

@@ -1,6 +1,7 @@
 package io.polarj.sql.bind.validate;
 
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.metadata.account.Privilege;
 import io.polarj.sql.metadata.program.ProgramOperator;
 import io.polarj.sql.metadata.program.RoutineKind;
@@ -17,6 +18,13 @@ final class StoredFunctions {
   static boolean isCalledBy(SqlCall call) {
     return ((SqlFunction) call.getOperator()).getNameAsId().names.size() > 1
         || !FunctionTable.INSTANCE.has(Expressions.function(call));
+  }
+
+  /** Whether the call names a built-in function that yields to an existing stored one. */
+  static boolean overridesBuiltIn(SqlCall call, TableLookup lookup, String currentSchema) {
+    return VectorFunctions.NAMES.contains(Expressions.function(call))
+        && currentSchema != null
+        && lookup.hasFunction(currentSchema, call.getOperator().getName());
   }
 
   /** Whether an expression, as written, calls a stored function outside its subqueries. */

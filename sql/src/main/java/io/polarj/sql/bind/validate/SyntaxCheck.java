@@ -2,6 +2,7 @@ package io.polarj.sql.bind.validate;
 
 import io.polarj.engine.schema.Collation;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.parse.ast.MySqlOperators;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.parse.ast.WindowCall;
@@ -76,6 +77,7 @@ public final class SyntaxCheck extends SqlBasicVisitor<Void> {
       }
     } else if (function != null
         && !isQualified(call)
+        && !VectorFunctions.NAMES.contains(function)
         && (FunctionTable.INSTANCE.has(function)
             || Expressions.WINDOW_FUNCTIONS.contains(function))) {
       FunctionTable.INSTANCE.resolved(call);

@@ -27,6 +27,10 @@ public interface TableLookup {
     return null;
   }
 
+  default boolean hasFunction(String schema, String name) {
+    return function(schema, name) != null;
+  }
+
   /** The privileges under which a statement uses these tables. */
   default Privileges privileges(BindInputs session) {
     return session.privileges();

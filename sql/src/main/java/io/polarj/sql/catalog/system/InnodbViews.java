@@ -146,7 +146,7 @@ record InnodbViews(EngineAdmin engine) {
   }
 
   private static int type(IndexDef index) {
-    if (index.kind() != IndexKind.BTREE) {
+    if (index.kind() != IndexKind.BTREE && index.kind() != IndexKind.VECTOR) {
       return index.kind() == IndexKind.FULLTEXT ? 32 : 64;
     }
     return (index.primary() ? 1 : 0) | (index.unique() && !index.columns().isEmpty() ? 2 : 0);

@@ -49,6 +49,11 @@ record ViewUsage(StoredViews views, TableLookup catalog) {
       used.add(Resource.routine(true, schema, name));
       return usage.catalog.function(schema, name);
     }
+
+    @Override
+    public boolean hasFunction(String schema, String name) {
+      return usage.catalog.hasFunction(schema, name);
+    }
   }
 
   List<VirtualTable> tables() {

@@ -12,6 +12,7 @@ import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.engine.schema.VectorMetric;
 import io.polarj.sql.catalog.SystemSchemas;
 import io.polarj.sql.catalog.TableOptions;
 import io.polarj.sql.context.Store;
@@ -28,6 +29,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Prints the statements of SHOW CREATE TABLE and SHOW CREATE DATABASE, which dumps consist of. */
@@ -233,6 +235,10 @@ public final class CreateStatements {
     }
     IndexOptions options = withOptions ? index.options() : IndexOptions.DEFAULT;
     line.append(options.usingBtree() ? ") USING BTREE" : ")");
+    VectorMetric metric = index.options().vector().metric();
+    if (metric != VectorMetric.EUCLIDEAN) {
+      line.append(" DISTANCE=").append(metric.name().toLowerCase(Locale.ROOT));
+    }
     if (!options.comment().isEmpty()) {
       line.append(" COMMENT ").append(TypeText.quote(options.comment()));
     }

@@ -4,6 +4,7 @@ import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.sql.value.geometry.GeometryType;
 import io.polarj.sql.value.type.MySqlTypes;
+import io.polarj.sql.value.type.VectorType;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -30,6 +31,7 @@ public final class TypeText {
           case DECIMAL, FLOAT, DOUBLE ->
               type.length() == 0 ? name : name + "(" + type.length() + "," + type.scale() + ")";
           case BIT, CHAR, VARCHAR, BINARY, VARBINARY -> name + "(" + type.length() + ")";
+          case VECTOR -> name + "(" + VectorType.dimensions(type) + ")";
           case TIME, DATETIME, TIMESTAMP ->
               type.scale() > 0 ? name + "(" + type.scale() + ")" : name;
           case ENUM, SET ->

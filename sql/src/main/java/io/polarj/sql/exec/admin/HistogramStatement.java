@@ -157,7 +157,7 @@ final class HistogramStatement {
     String problem = null;
     if (column < 0 || table.columns().get(column).hidden()) {
       problem = "does not exist";
-    } else if (Set.of(TypeKind.JSON, TypeKind.GEOMETRY)
+    } else if (Set.of(TypeKind.JSON, TypeKind.GEOMETRY, TypeKind.VECTOR)
         .contains(table.columns().get(column).type().kind())) {
       problem = "has an unsupported data type";
     } else if (TableHistograms.isUnique(table, column)) {

@@ -13,6 +13,7 @@ import io.polarj.sql.error.ErrorCode;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.exec.SqlEngine;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.metadata.account.Account;
 import io.polarj.sql.metadata.account.AccountCatalog;
 import io.polarj.sql.metadata.account.AccountName;
@@ -124,8 +125,10 @@ public final class ProgramStatements {
             context(name.schema(), create.definer()),
             now());
     Programs.of(routine); // text that does not parse in its stored form must not reach the catalog
+    String upper = name.name().toUpperCase(Locale.ROOT);
     if (kind == RoutineKind.FUNCTION
-        && FunctionLibrary.find(name.name().toUpperCase(Locale.ROOT)) != null) {
+        && FunctionLibrary.find(upper) != null
+        && !VectorFunctions.NAMES.contains(upper)) {
       session.warnings().note(SqlError.NATIVE_FCT_NAME_COLLISION, name.name());
     }
     Privileges creator = session.privileges();

@@ -209,7 +209,8 @@ final class TableMaintenance {
       long expected = count(table, table.def().primary(), _ -> 1);
       for (IndexDef index : table.def().indexes()) {
         long rows = index.primary() ? expected : count(table, index, _ -> 1);
-        if (index.kind() == IndexKind.BTREE && rows != expected) {
+        if ((index.kind() == IndexKind.BTREE || index.kind() == IndexKind.VECTOR)
+            && rows != expected) {
           return "index " + index.name() + " has " + rows + " rows, but the table has " + expected;
         }
         if (index.kind() == IndexKind.SPATIAL) {

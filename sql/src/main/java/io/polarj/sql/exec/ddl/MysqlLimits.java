@@ -17,6 +17,7 @@ import io.polarj.sql.bind.validate.BindInputs;
 import io.polarj.sql.lex.ExpressionCalls;
 import io.polarj.sql.lex.Lexer;
 import io.polarj.sql.lex.LexerOptions;
+import io.polarj.sql.lex.Token;
 import io.polarj.sql.lex.TokenKind;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.session.binlog.Mysql9Functions;
@@ -181,7 +182,10 @@ final class MysqlLimits {
   }
 
   private void checkFunctions(String expression, String place) {
-    Mysql9Functions.removed(Lexer.tokens(expression, LexerOptions.DEFAULT))
+    List<Token> tokens = Lexer.tokens(expression, LexerOptions.DEFAULT);
+    Mysql9Functions.ofVectors(tokens)
+        .ifPresent(call -> violations.add("MySQL 8.4 lacks " + call + " in " + place));
+    Mysql9Functions.removed(tokens)
         .ifPresent(call -> violations.add("MySQL 9.6 refuses " + call + " in " + place));
   }
 

@@ -178,6 +178,9 @@ record PartitionDefinition(TableDef table, Session session) {
       if (index.kind() == IndexKind.FULLTEXT) {
         throw SqlError.TABLE_CANT_HANDLE_FT.with();
       }
+      if (index.kind() == IndexKind.VECTOR) {
+        throw SqlError.NOT_SUPPORTED_YET.with("a VECTOR index on a partitioned table");
+      }
       List<Integer> whole =
           index.columns().stream()
               .filter(part -> part.prefixLength() == 0)

@@ -8,13 +8,15 @@ import io.polarj.engine.schema.IndexOptions;
 import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.schema.WordRules;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.VectorError;
 import io.polarj.sql.metadata.variable.TableVariables;
 import io.polarj.sql.parse.ast.Statement;
 import io.polarj.sql.session.Session;
 import io.polarj.sql.value.type.MySqlTypes;
 import java.util.List;
+import java.util.Locale;
 
-/** Validates the definitions of FULLTEXT and SPATIAL indexes. */
+/** Validates the definitions of FULLTEXT, SPATIAL and VECTOR indexes. */
 final class SearchIndexes {
   private SearchIndexes() {}
 
@@ -46,13 +48,16 @@ final class SearchIndexes {
     }
     if (kind != IndexKind.BTREE && columns.stream().anyMatch(ColumnDef::virtual)) {
       throw SqlError.UNSUPPORTED_FOR_GENERATED_COLUMN.with(
-          (kind == IndexKind.FULLTEXT ? "Fulltext" : "Spatial")
+          kind.name().charAt(0)
+              + kind.name().substring(1).toLowerCase(Locale.ROOT)
               + " index on virtual generated column");
     }
     if (kind == IndexKind.FULLTEXT) {
       checkFullText(columns);
     } else if (kind == IndexKind.SPATIAL) {
       checkSpatial(spec, columns.getFirst());
+    } else if (kind == IndexKind.VECTOR) {
+      checkVector(spec, columns.getFirst());
     }
     return kind;
   }
@@ -67,6 +72,21 @@ final class SearchIndexes {
           || collation.characterSet().minBytes() > 1) {
         throw SqlError.BAD_FT_COLUMN.with(column.name());
       }
+    }
+  }
+
+  private static void checkVector(Statement.IndexSpec spec, ColumnDef column) {
+    if (spec.parts().size() > 1) {
+      throw SqlError.TOO_MANY_KEY_PARTS.with(1);
+    }
+    if (column.type().kind() != TypeKind.VECTOR) {
+      throw VectorError.INDEX_ARGUMENTS.with("column '" + column.name() + "' is not a VECTOR");
+    }
+    if (spec.parts().getFirst().length() > 0) {
+      throw SqlError.WRONG_SUB_KEY.with();
+    }
+    if (column.nullable()) {
+      throw VectorError.INDEX_WITH_NULL.with();
     }
   }
 

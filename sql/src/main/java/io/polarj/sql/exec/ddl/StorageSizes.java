@@ -87,7 +87,7 @@ public final class StorageSizes {
       case TINYTEXT, TINYBLOB -> 1 + POINTER_BYTES;
       case TEXT, BLOB -> 2 + POINTER_BYTES;
       case MEDIUMTEXT, MEDIUMBLOB -> 3 + POINTER_BYTES;
-      case LONGTEXT, LONGBLOB, JSON, GEOMETRY -> 4 + POINTER_BYTES;
+      case LONGTEXT, LONGBLOB, JSON, GEOMETRY, VECTOR -> 4 + POINTER_BYTES;
     };
   }
 

@@ -9,6 +9,7 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.catalog.text.IndexOrder;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.VectorError;
 import io.polarj.sql.parse.ast.Statement.CreateTable;
 import io.polarj.sql.parse.ast.Statement.IndexPart;
 import io.polarj.sql.parse.ast.Statement.IndexSpec;
@@ -275,6 +276,7 @@ public final class TableDefinition {
         }
         yield length;
       }
+      case VECTOR -> throw VectorError.USED_AS_KEY.with(column.name());
       case JSON -> throw SqlError.JSON_USED_AS_KEY.with(column.name());
       default -> {
         if (length > 0) {

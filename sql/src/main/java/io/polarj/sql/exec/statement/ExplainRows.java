@@ -287,6 +287,7 @@ final class ExplainRows {
           case RANGE, SKIP_SCAN, LOOSE_SCAN -> "range";
           case UNION -> "index_merge";
           case FULLTEXT -> "fulltext";
+          case VECTOR -> "index";
         };
     boolean keyed = access.type() != AccessType.SCAN || !index.primary();
     String keys = access.indexes().stream().map(IndexDef::name).collect(Collectors.joining(","));
@@ -298,6 +299,8 @@ final class ExplainRows {
       extra = with(extra, "Using index for skip scan");
     } else if (access.type() == AccessType.LOOSE_SCAN) {
       extra = with(extra, "Using index for group-by");
+    } else if (access.type() == AccessType.VECTOR) {
+      extra = with(extra, "Using approximate vector search");
     } else if (access.indexOnly() && !index.primary()) {
       extra = with(extra, "Using index");
     }

@@ -96,7 +96,7 @@ public final class Aggregates {
               ? ACCUMULATOR_BYTES + 2L * result.length()
               : Aggregation.UNBOUNDED;
       case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> Aggregation.UNBOUNDED;
-      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> Aggregation.UNBOUNDED;
+      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY, VECTOR -> Aggregation.UNBOUNDED;
       default -> ACCUMULATOR_BYTES;
     };
   }

@@ -4,6 +4,7 @@ import io.polarj.sql.expr.function.FunctionDef;
 import io.polarj.sql.expr.function.FunctionRegistry;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.spatial.SpatialFunctions;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import java.util.List;
 
 /** Registers the built-in scalar functions, and looks them up by name. */
@@ -19,6 +20,7 @@ public final class FunctionLibrary {
     NetworkFunctions.register();
     GtidFunctions.register();
     SpatialFunctions.register();
+    VectorFunctions.register();
     MatchFunctions.register();
     XmlFunctions.register();
     EncryptionFunctions.register();

@@ -26,7 +26,7 @@ public final class ImplicitDefault {
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, SET -> "";
       case JSON -> "null";
       case BINARY -> new byte[type.length()];
-      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> new byte[0];
+      case VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, VECTOR -> new byte[0];
       case GEOMETRY -> throw SqlError.INVALID_USE_OF_NULL.with();
       case DATE -> Temporals.ZERO.toLocalDate();
       case TIME -> Duration.ZERO;

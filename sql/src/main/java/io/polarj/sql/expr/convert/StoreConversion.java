@@ -18,6 +18,7 @@ import io.polarj.sql.expr.EvalContext;
 import io.polarj.sql.expr.Temporals;
 import io.polarj.sql.expr.ValueText;
 import io.polarj.sql.expr.Values;
+import io.polarj.sql.expr.VectorValues;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.value.charset.TextCodec;
@@ -28,6 +29,7 @@ import io.polarj.sql.value.temporal.OddDelimiter;
 import io.polarj.sql.value.temporal.TemporalParser;
 import io.polarj.sql.value.type.MySqlTypes;
 import io.polarj.sql.value.type.NumericTypes;
+import io.polarj.sql.value.type.VectorType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -180,6 +182,7 @@ public final class StoreConversion {
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT -> text(value);
       case JSON -> json(value);
       case GEOMETRY -> Geometries.forColumn(Values.toBytes(value), column);
+      case VECTOR -> vector(value);
       case ENUM, SET -> members(value);
       case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB -> bytes(value);
       case DATE, DATETIME, TIMESTAMP -> temporal(value);
@@ -430,6 +433,21 @@ public final class StoreConversion {
       return tooLong(Arrays.copyOf(bytes, limit));
     }
     return type.kind() == TypeKind.BINARY ? Arrays.copyOf(bytes, limit) : bytes;
+  }
+
+  /** A part of a vector is meaningless, so one that is too long fails in any mode. */
+  private Object vector(Object value) {
+    byte[] vector = VectorValues.forColumn(value, type);
+    if (vector.length > type.length()) {
+      throw new SqlException(
+          SqlError.DATA_TOO_LONG,
+          "%s: %d dimensions do not fit VECTOR(%d)"
+              .formatted(
+                  SqlError.DATA_TOO_LONG.message(column.name(), rowNumber),
+                  vector.length / Float.BYTES,
+                  VectorType.dimensions(type)));
+    }
+    return vector;
   }
 
   private Object members(Object value) {

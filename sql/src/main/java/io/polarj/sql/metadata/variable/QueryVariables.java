@@ -3,6 +3,7 @@ package io.polarj.sql.metadata.variable;
 import static io.polarj.sql.metadata.variable.SystemVariable.implemented;
 import static io.polarj.sql.metadata.variable.VariableScope.BOTH;
 
+import io.polarj.engine.api.NearestQuery;
 import java.util.List;
 
 /** The system variables for the resources of a query and the time that it reads. */
@@ -38,6 +39,16 @@ public final class QueryVariables {
           .newName()
           .inPlanKey();
 
+  /** How far a search of a VECTOR index continues. The maximum makes it exact. */
+  public static final SystemVariable<Long> VECTOR_SEARCH_EFFORT =
+      implemented(
+              "polarj_vector_search_effort",
+              BOTH,
+              VariableTypes.integer(1, NearestQuery.MAX_EFFORT),
+              (long) NearestQuery.DEFAULT_EFFORT)
+          .hintable()
+          .newName();
+
   /** The size of the sample from which one statement builds its histograms. */
   public static final SystemVariable<Long> HISTOGRAM_MEMORY =
       implemented(
@@ -49,7 +60,13 @@ public final class QueryVariables {
           .newName();
 
   static final List<SystemVariable<?>> ALL =
-      List.of(HISTOGRAM_MEMORY, WORK_MEMORY, PARALLEL_DEGREE, BATCH_EXECUTION, AS_OF_TIMESTAMP);
+      List.of(
+          HISTOGRAM_MEMORY,
+          WORK_MEMORY,
+          PARALLEL_DEGREE,
+          BATCH_EXECUTION,
+          AS_OF_TIMESTAMP,
+          VECTOR_SEARCH_EFFORT);
 
   private QueryVariables() {}
 }

@@ -56,6 +56,10 @@ public final class Outline {
     SET_DEFAULT,
     /** The columns of a foreign key's parent or of a search index, which have no direction. */
     UNORDERED_KEY,
+    /** The word VECTOR of an index. */
+    VECTOR_KEY,
+    /** The option DISTANCE of a VECTOR index. */
+    VECTOR_METRIC,
     /** ALGORITHM or LOCK. */
     METHOD,
     /** VALUES LESS THAN or VALUES IN. */

@@ -50,6 +50,7 @@ public enum SqlOption {
   MATCH("SIMPLE", "foreign keys use MATCH SIMPLE"),
   SET_DEFAULT_ACTION("the foreign key acts as with RESTRICT"),
   USING_HASH("indexes are always ordered"),
+  VECTOR_NEIGHBORS("a VECTOR index has no graph, and sizes itself"),
   EMPTY_PREFIX("the whole column is indexed"),
   KEYS("ENABLE", "indexes are always maintained"),
   ORDER_BY("rows are stored in the order of the primary key"),

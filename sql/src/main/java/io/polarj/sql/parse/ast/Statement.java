@@ -4,8 +4,11 @@ import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.Constraint;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.VectorMetric;
+import io.polarj.engine.schema.VectorOptions;
 import io.polarj.engine.schema.WordRules;
 import io.polarj.sql.error.SqlError;
+import io.polarj.sql.error.VectorError;
 import io.polarj.sql.metadata.program.VariableTarget;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -114,6 +117,13 @@ public sealed interface Statement {
         throw SqlError.FUNCTION_NOT_DEFINED.with(parser);
       }
       return options.withWords(new WordRules(true, options.words().stopwords()));
+    }
+
+    public static IndexOptions withMetric(IndexOptions options, String metric) {
+      return options.withVector(
+          VectorOptions.of(
+              VectorMetric.find(metric)
+                  .orElseThrow(() -> VectorError.UNKNOWN_METRIC.with("VECTOR INDEX"))));
     }
   }
 

@@ -13,7 +13,7 @@ import org.apache.calcite.util.ImmutableBitSet;
  *
  * @param ranges null for a union and for a search
  * @param union the branches of an index union, and otherwise empty
- * @param match null except for a FULLTEXT, SPATIAL or multi-valued index
+ * @param match null except for a FULLTEXT, SPATIAL, VECTOR or multi-valued index
  * @param terms the restrictions that all rows satisfy, on any columns
  * @param rest the conditions still to be evaluated on each row
  * @param size what is read, of which {@code rows} rows remain

@@ -537,7 +537,7 @@ public final class AccessPaths {
       case UNION ->
           path.scanned() > SHORT_SCAN_ROWS
               && path.terms().stream().allMatch(term -> term.peekable(compilation));
-      case POINT, FULLTEXT -> false;
+      case POINT, FULLTEXT, VECTOR -> false;
     };
   }
 
@@ -575,7 +575,11 @@ public final class AccessPaths {
         path.type(),
         ranges,
         PartitionPlanner.plan(table, path, context, compilation),
-        path.match() instanceof MatchCondition match ? match.compile(compilation) : null,
+        switch (path.match()) {
+          case MatchCondition match -> match.compile(compilation);
+          case VectorSearch search -> search.compile();
+          case null, default -> null;
+        },
         path.union().stream().map(branch -> access(branch, reader, residual, true, false)).toList(),
         path.reverse(),
         path.indexOnly() && !path.index().primary() && !wholeRows,

@@ -81,6 +81,7 @@ final class ColumnScans {
   private static int bytes(ColumnType type) {
     return switch (type.kind()) {
       case CHAR, VARCHAR, BINARY, VARBINARY -> Math.clamp(type.length() / 4, 1, MAX_STRING_BYTES);
+      case VECTOR -> type.length();
       case TINYTEXT, TEXT, TINYBLOB -> TEXT_BYTES;
       default -> MySqlTypes.isLarge(type) ? LARGE_VALUE_BYTES : NUMBER_BYTES;
     };

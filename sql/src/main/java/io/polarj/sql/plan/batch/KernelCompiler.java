@@ -10,6 +10,7 @@ import io.polarj.sql.batch.kernel.Branches;
 import io.polarj.sql.batch.kernel.Case;
 import io.polarj.sql.batch.kernel.Compare;
 import io.polarj.sql.batch.kernel.Conjunction;
+import io.polarj.sql.batch.kernel.Distance;
 import io.polarj.sql.batch.kernel.FieldKernels;
 import io.polarj.sql.batch.kernel.Kernel;
 import io.polarj.sql.batch.kernel.Like;
@@ -21,6 +22,7 @@ import io.polarj.sql.expr.compare.ComparisonType;
 import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.function.MySqlFunction;
 import io.polarj.sql.expr.function.StatementConstant;
+import io.polarj.sql.expr.vector.DistanceCall;
 import io.polarj.sql.plan.analysis.QuietConditions;
 import io.polarj.sql.plan.analysis.References;
 import io.polarj.sql.plan.analysis.Subtree;
@@ -45,9 +47,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles row expressions to kernels. Arithmetic, comparisons of numbers and dates, and logic have
- * their own. Every other expression is a {@link RowKernel}, and so is the alternative for a batch
- * that these cannot evaluate. Single-use.
+ * Compiles row expressions to kernels. Arithmetic, comparisons of numbers and dates, logic and the
+ * distances of vectors have their own. Every other expression is a {@link RowKernel}, and so is the
+ * alternative for a batch that these cannot evaluate. Single-use.
  */
 @NullMarked
 final class KernelCompiler {
@@ -163,6 +165,13 @@ final class KernelCompiler {
     Kernel like = like(node);
     if (like != null) {
       return like;
+    }
+    DistanceCall distance = DistanceCall.of(node, this::isConstant).orElse(null);
+    if (distance != null) {
+      return new Distance(
+          distance.metric(),
+          operand(distance.varying()),
+          comparand(distance.constant(), Converter.IDENTITY));
     }
     int fields = compilation.references(node).fields().cardinality();
     if (!(node instanceof RexCall call)

@@ -1,7 +1,9 @@
 package io.polarj.sql.session.binlog;
 
+import com.google.common.collect.Sets;
 import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.TypeKind;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.lex.Token;
 import io.polarj.sql.parse.ColumnLists;
 import java.util.List;
@@ -15,8 +17,14 @@ import org.jspecify.annotations.NullMarked;
 /** The functions in which MySQL 9 differs from MySQL 8.4, and so from PolarJ. */
 @NullMarked
 public final class Mysql9Functions {
-  private static final Pattern ADDED =
-      Pattern.compile("(STRING_TO|TO|FROM)_VECTOR|VECTOR_(DIM|TO_STRING)|ETAG");
+  private static final Pattern ADDED = Pattern.compile("ETAG");
+
+  /** DISTANCE is omitted, because it is more likely a stored function. */
+  private static final Pattern OF_VECTORS =
+      Pattern.compile(
+          String.join(
+              "|", Sets.difference(VectorFunctions.NAMES, Set.of(VectorFunctions.BY_NAME))));
+
   private static final Pattern REMOVED = Pattern.compile("MD5|SHA1?");
   private static final Pattern CHANGED =
       Pattern.compile(
@@ -45,6 +53,11 @@ public final class Mysql9Functions {
   /** A call that MySQL 9.6 refuses in a table, and elsewhere without component_classic_hashing. */
   public static Optional<String> removed(List<Token> tokens) {
     return firstCall(tokens, REMOVED);
+  }
+
+  /** A call of a vector function, which MySQL 8.4 lacks. */
+  public static Optional<String> ofVectors(List<Token> tokens) {
+    return firstCall(tokens, OF_VECTORS);
   }
 
   /** A part of an expression over these columns that has other results for some arguments. */

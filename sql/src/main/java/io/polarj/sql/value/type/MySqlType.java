@@ -72,7 +72,7 @@ public final class MySqlType extends BasicSqlType {
       case DOUBLE -> SqlTypeName.DOUBLE;
       case CHAR, VARCHAR, TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, ENUM, SET, JSON ->
           SqlTypeName.VARCHAR;
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY ->
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY, VECTOR ->
           SqlTypeName.VARBINARY;
       case DATE -> SqlTypeName.DATE;
       case TIME -> SqlTypeName.TIME;

@@ -212,7 +212,7 @@ public final class MySqlTypes {
 
   public static boolean isBinary(ColumnType type) {
     return switch (type.kind()) {
-      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
+      case BINARY, VARBINARY, TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY, VECTOR -> true;
       default -> false;
     };
   }
@@ -263,7 +263,7 @@ public final class MySqlTypes {
       case DATE -> 10;
       case TIME -> type.scale() == 0 ? 10 : 11 + type.scale();
       case DATETIME, TIMESTAMP -> type.scale() == 0 ? 19 : 20 + type.scale();
-      case CHAR, VARCHAR, BINARY, VARBINARY -> type.length();
+      case CHAR, VARCHAR, BINARY, VARBINARY, VECTOR -> type.length();
       case TINYTEXT, TINYBLOB -> 255;
       case TEXT, BLOB -> 65535;
       case MEDIUMTEXT, MEDIUMBLOB -> 16777215;
@@ -294,6 +294,9 @@ public final class MySqlTypes {
     }
     if (a.kind() == TypeKind.GEOMETRY && b.kind() == TypeKind.GEOMETRY) {
       return GeometryType.GEOMETRY.columnType();
+    }
+    if (a.kind() == TypeKind.VECTOR && b.kind() == TypeKind.VECTOR) {
+      return a.length() < b.length() ? b : a;
     }
     if (isNumeric(a) && isNumeric(b)) {
       return numericUnion(a, b);
@@ -385,7 +388,7 @@ public final class MySqlTypes {
   public static boolean isLarge(ColumnType type) {
     return switch (type.kind()) {
       case TINYTEXT, TEXT, MEDIUMTEXT, LONGTEXT, JSON -> true;
-      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY -> true;
+      case TINYBLOB, BLOB, MEDIUMBLOB, LONGBLOB, GEOMETRY, VECTOR -> true;
       default -> false;
     };
   }

@@ -116,7 +116,7 @@ public record ReportedType(
       case DATE, TIME, DATETIME, TIMESTAMP ->
           temporal(Code.valueOf(type.kind().name()), type.scale());
       case CHAR, BINARY -> stored(Code.CHAR, bytes(type.length(), type), type);
-      case VARCHAR, VARBINARY -> stored(Code.VARCHAR, bytes(type.length(), type), type);
+      case VARCHAR, VARBINARY, VECTOR -> stored(Code.VARCHAR, bytes(type.length(), type), type);
       case ENUM ->
           stored(
               Code.ENUM,

@@ -68,6 +68,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
     put(TypeKind.BLOB, 1, 0, "BLOB");
     put(TypeKind.MEDIUMBLOB, 0, 0, "MEDIUMBLOB", "LONG VARBINARY");
     put(TypeKind.LONGBLOB, 0, 0, "LONGBLOB");
+    put(TypeKind.VECTOR, 1, VectorType.DEFAULT_DIMENSIONS, "VECTOR");
     put(TypeKind.ENUM, 1, 0, "ENUM");
     put(TypeKind.SET, 1, 0, "SET");
     put(
@@ -126,6 +127,7 @@ public record WrittenType(String name, int size, int scale, List<String> members
     TypeKind kind = FORMS.get(name).kind();
     return switch (kind) {
       case GEOMETRY -> GeometryType.named(name).columnType();
+      case VECTOR -> VectorType.ofColumn(column, length());
       case DECIMAL -> decimal(column);
       case FLOAT, DOUBLE -> approximate(kind, column);
       case TINYINT, SMALLINT, MEDIUMINT, INT, BIGINT -> displayed(kind, MAX_CHAR, column);
