@@ -8,6 +8,7 @@ import io.polarj.server.cluster.ClusterStart;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.cluster.TopologySource;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -106,13 +107,16 @@ final class RemovedReplicaTest {
   private Stream<ProcessHandle> processes(String role) {
     return ProcessHandle.current()
         .children()
-        .filter(child ->
-            child
-                .info()
-                .arguments()
-                .map(List::of)
-                .orElse(List.of())
-                .containsAll(List.of(role, data(1).toString())));
+        .filter(child -> arguments(child).containsAll(List.of(role, data(1).toString())));
+  }
+
+  /** {@code ProcessHandle.info} omits the arguments of a long command line. */
+  private static List<String> arguments(ProcessHandle process) {
+    try {
+      return List.of(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline")).split("\0"));
+    } catch (IOException _) {
+      return List.of(); // It has ended.
+    }
   }
 
   private List<String> nodes() throws IOException {

@@ -3,9 +3,9 @@ package io.polarj.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.polarj.server.config.Settings;
+import io.polarj.testbed.support.Programs;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -201,21 +201,12 @@ final class ClusterUnderWriters implements AutoCloseable {
             : List.of("role", words[0], "--node", words[1]);
     List<ProcessHandle> found =
         up.descendants()
-            .filter(
-                process -> (arguments(process) + " ").contains(String.join(" ", expected) + " "))
+            .filter(process ->
+                (String.join(" ", Programs.arguments(process)) + " ")
+                    .contains(String.join(" ", expected) + " "))
             .toList();
     assertThat(found).as("processes of " + role).hasSize(1);
     return found.getFirst();
-  }
-
-  /** Reads /proc, because the JDK truncates a command line with such a long class path. */
-  private static String arguments(ProcessHandle process) {
-    try {
-      byte[] line = Files.readAllBytes(Path.of("/proc", "" + process.pid(), "cmdline"));
-      return new String(line, StandardCharsets.UTF_8).replace('\0', ' ');
-    } catch (IOException e) {
-      return ""; // the process has just exited
-    }
   }
 
   // SQL.
