@@ -289,6 +289,11 @@ public final class BTree implements IndexStore {
   }
 
   @Override
+  public byte[] filterSome(KeyBounds range, ScanAhead ahead, LeafFilter filter) {
+    return filter.apply(tree, search, range, ahead);
+  }
+
+  @Override
   public TreeCursor scanPart(KeyBounds bounds, int bytes) {
     return TreeCursor.ofPart(tree, search, bounds.low(), bounds.high(), bytes);
   }

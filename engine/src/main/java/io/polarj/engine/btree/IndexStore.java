@@ -65,6 +65,14 @@ public interface IndexStore {
     return scan(bounds, reverse);
   }
 
+  /**
+   * Passes about one leaf from the start of a bounded range to the filter. Returns the key at which
+   * the rest begins, or null at the end of the range.
+   */
+  default byte[] filterSome(KeyBounds range, ScanAhead ahead, LeafFilter filter) {
+    return filter.apply(scan(range, false));
+  }
+
   /** A key a few MiB of records above this one, or null if the store ends before. */
   byte[] partBoundary(byte[] from);
 

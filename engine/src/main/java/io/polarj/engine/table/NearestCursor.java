@@ -4,7 +4,8 @@ import io.polarj.engine.api.NearestQuery;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
-import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.LeafFilter;
+import io.polarj.engine.btree.ScanAhead;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.codec.vector.CellEstimator;
 import io.polarj.engine.codec.vector.CellOrder;
@@ -25,12 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class NearestCursor implements RowCursor {
-  /**
-   * The rows are read after at most this many candidates, which lowers the limit for later ones.
-   */
-  private static final int MAX_CANDIDATES = 1024;
-
-  private static final int KEYS_PER_CHECK = 1 << 16;
+  /** The rows are read after about this many candidates, which lowers the limit for later ones. */
+  private static final int MAX_CANDIDATES = 256;
 
   /** {@code rank} is the position of the entry's cell in the search. */
   private record Candidate(double leastCost, int rank, byte[] key, byte[] entry)
@@ -41,7 +38,8 @@ final class NearestCursor implements RowCursor {
     }
   }
 
-  private record OpenCell(IndexCursor entries, CellEstimator estimator) {}
+  /** The keys of a cell that have not been read. */
+  private record OpenCell(KeyBounds keys, ScanAhead ahead, LeafFilter filter) {}
 
   private final TableData table;
   private final IndexTree index;
@@ -59,7 +57,6 @@ final class NearestCursor implements RowCursor {
   private final PriorityQueue<Candidate> candidates = new PriorityQueue<>();
   private @Nullable OpenCell cell;
   private NearestHits.@Nullable Hit returned;
-  private long keys;
 
   NearestCursor(
       TableData table,
@@ -141,41 +138,36 @@ final class NearestCursor implements RowCursor {
 
   /** Returns false if the search has ended. */
   private boolean collectCandidates() {
-    query.checkInterrupted().run();
     int wantedCells = Math.min(options.centroids().cells(), hits.wantedCells(cells.taken()));
     if (cell == null && cells.taken() >= wantedCells) {
       return false;
     }
     while (candidates.size() < MAX_CANDIDATES && (cell != null || cells.taken() < wantedCells)) {
+      query.checkInterrupted().run();
       OpenCell open = cell != null ? cell : open(cells.next());
-      cell = collectFrom(open) ? open : null;
+      byte[] rest = index.tree().filterSome(open.keys(), open.ahead(), open.filter());
+      cell =
+          rest == null
+              ? null
+              : new OpenCell(new KeyBounds(rest, open.keys().high()), open.ahead(), open.filter());
     }
     return true;
   }
 
   private OpenCell open(int id) {
+    KeyBounds keys = KeyBounds.prefix(VectorKeys.cellPrefix(id));
+    CellEstimator estimator = new CellEstimator(options, point, id, hits.deviations());
+    int rank = cells.taken();
+    long[] code = new long[1 + VectorKeys.words(query.vector().length)];
     return new OpenCell(
-        index.tree().scan(KeyBounds.prefix(VectorKeys.cellPrefix(id)), false),
-        new CellEstimator(options, point, id, hits.deviations()));
-  }
-
-  /** Returns false at the end of the cell. */
-  private boolean collectFrom(OpenCell open) {
-    double limit = hits.limit();
-    while (candidates.size() < MAX_CANDIDATES) {
-      if (!open.entries().next()) {
-        return false;
-      }
-      byte[] key = open.entries().key();
-      double leastCost = open.estimator().leastCost(key);
-      if (leastCost <= limit) {
-        candidates.add(new Candidate(leastCost, cells.taken(), key, open.entries().value()));
-      }
-      if (++keys % KEYS_PER_CHECK == 0) {
-        query.checkInterrupted().run();
-      }
-    }
-    return true;
+        keys,
+        new ScanAhead(keys.high(), false),
+        new LeafFilter(
+            VectorKeys.CELL_BYTES,
+            code,
+            () -> estimator.leastCost(code) <= hits.limit(),
+            (key, entry) ->
+                candidates.add(new Candidate(estimator.leastCost(code), rank, key, entry))));
   }
 
   @Override

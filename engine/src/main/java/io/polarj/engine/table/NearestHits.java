@@ -23,6 +23,7 @@ final class NearestHits {
   private final int effort;
   private final PriorityQueue<Hit> farthestFirst =
       new PriorityQueue<>(Comparator.comparingDouble(Hit::cost).reversed());
+  private double limit = Double.POSITIVE_INFINITY;
 
   NearestHits(long count, int effort) {
     this.count = count;
@@ -30,17 +31,20 @@ final class NearestHits {
   }
 
   void add(Hit hit) {
-    if (hit.cost() < limit()) {
+    if (hit.cost() < limit) {
       farthestFirst.add(hit);
       if (farthestFirst.size() > count) {
         farthestFirst.remove();
+      }
+      if (farthestFirst.size() == count) {
+        limit = farthestFirst.element().cost();
       }
     }
   }
 
   /** A row with a higher cost is not among the nearest. */
   double limit() {
-    return farthestFirst.size() < count ? Double.POSITIVE_INFINITY : farthestFirst.element().cost();
+    return limit;
   }
 
   /** The number of cells that the search should have read, now that it has read some. */

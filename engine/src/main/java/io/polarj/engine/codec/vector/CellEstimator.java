@@ -43,7 +43,7 @@ public final class CellEstimator {
     addsSquares = options.metric() != VectorMetric.DOT;
     dimensions = point.length;
     float[] direction = addsSquares ? residual : point;
-    double square = VectorDistance.wideProduct(direction, direction);
+    double square = square(direction);
     base = addsSquares ? square : 2 * (VectorDistance.wideProduct(point, residual) - square);
     margin = 2 * deviations * Math.sqrt(square / (dimensions - 1));
 
@@ -58,17 +58,35 @@ public final class CellEstimator {
     roundedSum = (double) low * dimensions + (double) step * levels;
   }
 
+  /** Four independent sums let the processor overlap the additions. */
+  private static double square(float[] values) {
+    float a = 0;
+    float b = 0;
+    float c = 0;
+    float d = 0;
+    for (int i = 0; i < values.length; i += 4) {
+      a += values[i] * values[i];
+      b += values[i + 1] * values[i + 1];
+      c += values[i + 2] * values[i + 2];
+      d += values[i + 3] * values[i + 3];
+    }
+    return (double) a + b + c + d;
+  }
+
   private static long[] planes(float[] direction, float low, float step) {
-    long[] planes = new long[BITS * direction.length / Long.SIZE];
     float perStep = 1 / step;
-    for (int i = 0; i < direction.length; i += Byte.SIZE) {
-      long levels = 0;
+    int[] levels = new int[direction.length];
+    for (int i = 0; i < levels.length; i++) {
+      levels[i] = Math.max(0, Math.min(MAX_LEVEL, (int) ((direction[i] - low) * perStep + 0.5f)));
+    }
+    long[] planes = new long[BITS * levels.length / Long.SIZE];
+    for (int i = 0; i < levels.length; i += Byte.SIZE) {
+      long eight = 0;
       for (int j = 0; j < Byte.SIZE; j++) {
-        int level = (int) ((direction[i + j] - low) * perStep + 0.5f);
-        levels |= (long) Math.max(0, Math.min(MAX_LEVEL, level)) << (j * Byte.SIZE);
+        eight |= (long) levels[i + j] << (j * Byte.SIZE);
       }
       for (int bit = 0; bit < BITS; bit++) {
-        planes[BITS * (i / Long.SIZE) + bit] |= lowestBits(levels >>> bit) << (i % Long.SIZE);
+        planes[BITS * (i / Long.SIZE) + bit] |= lowestBits(eight >>> bit) << (i % Long.SIZE);
       }
     }
     return planes;
@@ -84,12 +102,13 @@ public final class CellEstimator {
     return metric == VectorMetric.EUCLIDEAN ? distance * distance : 2 * distance;
   }
 
-  /** The cost that the key's row probably exceeds. */
-  public double leastCost(byte[] key) {
+  /** The cost that a row probably exceeds. {@code code} has the words of its key after the cell. */
+  public double leastCost(long[] code) {
     int positive = 0;
     int levels = 0;
-    for (int at = 0; at < planes.length; at += BITS) {
-      long signs = VectorKeys.signs(key, at / BITS);
+    for (int word = 1; word < code.length; word++) {
+      long signs = code[word];
+      int at = BITS * (word - 1);
       positive += Long.bitCount(signs);
       levels +=
           Long.bitCount(signs & planes[at])
@@ -97,8 +116,8 @@ public final class CellEstimator {
               + 4 * Long.bitCount(signs & planes[at + 2])
               + 8 * Long.bitCount(signs & planes[at + 3]);
     }
-    double scale = VectorKeys.scale(key);
-    double error = VectorKeys.error(key);
+    double scale = Float.intBitsToFloat((int) code[0]);
+    double error = Float.intBitsToFloat((int) (code[0] >>> Integer.SIZE));
     double product = scale * (2 * ((double) low * positive + (double) step * levels) - roundedSum);
     double square = addsSquares ? scale * scale * dimensions - error * error : 0;
     double cost = base + square - 2 * product - margin * error;
