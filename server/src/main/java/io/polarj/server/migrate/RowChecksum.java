@@ -47,6 +47,7 @@ record RowChecksum(long rows, long low, long high) {
     return switch (column.type()) {
       case "float", "double" -> Stream.of(new Field("CAST(" + name + " AS DOUBLE)", true));
       case "enum", "set" -> Stream.of(plain, new Field("CONCAT(" + name + " | 0)", false));
+      case "vector" -> Stream.of(new Field("HEX(" + name + ")", false));
       // A function would return NULL for a value above max_allowed_packet.
       case String type when type.matches(".*(char|text|binary|blob)|bit") -> Stream.of(plain);
       default -> Stream.of(new Field("CONCAT(" + name + ")", false));

@@ -50,15 +50,20 @@ record SourceTable(
       return type.equals("json");
     }
 
-    /** Numbers and times are read as text. A FLOAT would lose digits unless it is a DOUBLE. */
+    /**
+     * Numbers and times are read as text. A FLOAT would lose digits unless it is a DOUBLE. The
+     * driver does not know the type code of VECTOR.
+     */
     String expression() {
       String quoted = Client.name(name);
       if (isFloating()) {
         return "CAST(" + quoted + " * 1e0 AS BINARY)";
       }
-      boolean printed =
-          isInteger() || isDate() || Set.of("decimal", "time", "timestamp", "year").contains(type);
-      return printed ? "CAST(" + quoted + " AS BINARY)" : quoted;
+      boolean cast =
+          isInteger()
+              || isDate()
+              || Set.of("decimal", "time", "timestamp", "year", "vector").contains(type);
+      return cast ? "CAST(" + quoted + " AS BINARY)" : quoted;
     }
 
     /** Reads the value of {@link #expression}. Text is in the column's character set. */

@@ -14,6 +14,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
@@ -105,6 +108,54 @@ class Mysql9Test {
   }
 
   @Test
+  void vectorsAreCopiedAndFollowed() throws SQLException {
+    run(
+        source,
+        "USE d",
+        "CREATE TABLE e (id INT PRIMARY KEY, v VECTOR(3), w VECTOR NOT NULL DEFAULT (TO_VECTOR('[1]')))",
+        "INSERT INTO e (id, v) VALUES (1, TO_VECTOR('[1.5, -2, 3e-9]')), (2, TO_VECTOR('[7]')), (3, NULL)",
+        "CREATE VIEW dimensions AS SELECT VECTOR_DIM(v) n FROM e");
+    migrateFrom(source, "--no-accounts").done();
+    run(
+        source,
+        "USE d",
+        "UPDATE e SET v = x'ff005c27' WHERE id = 2",
+        "ALTER TABLE e ADD x VECTOR(2)",
+        "CREATE TABLE keyless (v VECTOR(2), s VARCHAR(5))",
+        "INSERT INTO keyless VALUES (TO_VECTOR('[1, 2]'), 'a'), (TO_VECTOR('[3, 4]'), 'b')",
+        "DELETE FROM keyless WHERE s = 'a'");
+    migrate(port, "verify").done();
+    for (String query :
+        List.of(
+            "SELECT GROUP_CONCAT(id, HEX(v), HEX(w) ORDER BY id) FROM d.e",
+            "SELECT GROUP_CONCAT(FROM_VECTOR(v), s) FROM d.keyless",
+            "SELECT SUM(n) FROM d.dimensions")) {
+      assertThat(value(port, query)).isEqualTo(value(source, query));
+    }
+  }
+
+  @Test
+  void vectorsHaveTheSameText() {
+    Random random = new Random(1);
+    for (int round = 0; round < 20; round++) {
+      String list =
+          IntStream.generate(random::nextInt)
+              .mapToObj(bits -> bits % 3 == 0 ? bits % 4000 / 16f : Float.intBitsToFloat(bits))
+              .filter(each -> Float.isFinite(each) && Math.abs(each) >= Float.MIN_NORMAL)
+              .limit(100)
+              .map(String::valueOf)
+              .collect(Collectors.joining(" ,", "TO_VECTOR(' [0, -0, +.5,", "] ')"));
+      String query =
+          "SELECT CONCAT(HEX(%1$s), FROM_VECTOR(%1$s), VECTOR_DIM(%1$s))".formatted(list);
+      assertThat(value(port, query)).isEqualTo(value(source, query));
+    }
+    for (String text : List.of("", "[]", "[1,]", "[1 2]", "1", "[nan]", "[1e39]", "[1]x", "[1e]")) {
+      String query = "SELECT HEX(TO_VECTOR('" + text + "'))";
+      assertThat(Servers.error(port, query)).as(text).isEqualTo(Servers.error(source, query));
+    }
+  }
+
+  @Test
   void deletionOfARowThatWasAlreadyMissingStops() {
     migrateFrom(source, "--no-accounts").done();
     run(port, "MIGRATION ATTACH", "DELETE FROM d.c WHERE id = 2");
@@ -154,21 +205,19 @@ class Mysql9Test {
     run(
         source,
         "USE d",
-        "CREATE TABLE e (v VECTOR(2))",
         "CREATE LIBRARY l LANGUAGE JAVASCRIPT AS $$ export const a = 1 $$",
         "CREATE PROCEDURE js() LANGUAGE JAVASCRIPT AS $$ return $$",
         "CREATE PROCEDURE odd() LANGUAGE JAVASCRIPT AS $$ return // it's all $$",
-        "CREATE PROCEDURE dim() SELECT VECTOR_DIM(NULL)",
+        "CREATE PROCEDURE tag() SELECT ETAG(1)",
         "CREATE FUNCTION sha1(a INT) RETURNS INT NO SQL RETURN a",
         "CREATE JSON DUALITY VIEW doc AS SELECT JSON_DUALITY_OBJECT('_id': id) FROM p",
         "SET sql_mode = INTERPRET_UTF8_AS_UTF8MB4",
         "CREATE PROCEDURE wide() SELECT _utf8'a'");
     assertThat(migrateFrom(source, "--no-accounts").failed())
-        .containsPattern("problem.*table d.e: .*vector")
         .containsPattern("problem.*library d.l: ")
         .containsPattern("problem.*procedure d.js: .*JAVASCRIPT")
         .containsPattern("problem.*procedure d.odd: ")
-        .containsPattern("problem.*procedure d.dim: .*VECTOR_DIM")
+        .containsPattern("problem.*procedure d.tag: .*ETAG")
         .containsPattern("problem.*function d.sha1: .*built-in")
         .containsPattern("problem.*view d.doc: .*DUALITY")
         .containsPattern("problem.*procedure d.wide: .*INTERPRET_UTF8_AS_UTF8MB4");

@@ -33,7 +33,7 @@ final class StoredSettings {
 
   private static void requireKnown(SystemVariable<?> variable, Engine engine) {
     if (variable.isNew() || CacheVariables.NEW_IN_0_6.contains(variable)) {
-      FormatLevel level = variable.isNew() ? FormatLevel.V0_5 : FormatLevel.V0_6;
+      FormatLevel level = variable.isNew() ? variable.knownFrom() : FormatLevel.V0_6;
       engine.requireFormat(level, "A stored program that uses " + variable);
     }
   }

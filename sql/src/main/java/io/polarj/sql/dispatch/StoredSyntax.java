@@ -64,7 +64,6 @@ final class StoredSyntax {
                   (?<!\\ \\.|\\ KEY|\\ INDEX|\\ FUNCTION)\\ (
                       ((STRING_TO|TO|FROM)_VECTOR|VECTOR_(DIM|TO_STRING|DISTANCE)|VEC_(FROMTEXT|TOTEXT|DISTANCE\\w*))\\ \\(
                     | VECTOR\\ (\\(\\ \\d+\\ \\)|INDEX|KEY) | (RETURNS|DECLARE\\ \\S+)\\ VECTOR
-                    | POLARJ_VECTOR_SEARCH_EFFORT
                   )\\x20
                   """,
                   Pattern.COMMENTS),

@@ -1,5 +1,6 @@
 package io.polarj.sql.expr;
 
+import com.google.common.base.CharMatcher;
 import io.polarj.engine.codec.vector.FloatVectors;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.sql.error.SqlError;
@@ -17,6 +18,7 @@ public final class VectorValues {
   private static final Pattern START = Pattern.compile("\\s*+\\[");
   private static final Pattern COMPONENT =
       Pattern.compile("\\s*+([-+.eE\\d]{1,400}+)\\s*+([,\\]])");
+  private static final CharMatcher PRINTABLE = CharMatcher.inRange(' ', '~');
   private static final int MAX_QUOTED_CHARACTERS = 64;
 
   private VectorValues() {}
@@ -107,14 +109,17 @@ public final class VectorValues {
 
   /**
    * The bytes for a column, which may be too many. MariaDB's dumps have binary values in character
-   * strings, so those are accepted if they have the full length and do not look like a list.
+   * strings, so those are refused only if they look like a list, or like text of another length.
    */
   public static byte[] forColumn(Object value, ColumnType type) {
     if (!Values.isString(value)) {
       throw VectorError.WRONG_TYPE.with("numeric", Long.BYTES, "");
     }
     byte[] vector = Values.toBytes(value);
-    if (isList(vector) || (value instanceof String && vector.length != type.length())) {
+    if (isList(vector)
+        || (value instanceof String text
+            && vector.length != type.length()
+            && PRINTABLE.matchesAllOf(text))) {
       throw VectorError.WRONG_TYPE.with(
           "string", vector.length, " Convert text with STRING_TO_VECTOR().");
     }

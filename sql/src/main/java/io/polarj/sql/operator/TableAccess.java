@@ -303,6 +303,9 @@ public record TableAccess(
       text.append(
           indexes().stream().map(IndexDef::name).collect(Collectors.joining(", ", " using ", "")));
     }
+    if (type == AccessType.VECTOR) {
+      text.append(" (cells: ").append(index.options().vector().centroids().cells()).append(')');
+    }
     if (indexOnly && !index.primary()) {
       text.append(" (covering)");
     }

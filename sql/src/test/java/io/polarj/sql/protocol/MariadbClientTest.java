@@ -32,6 +32,10 @@ class MariadbClientTest {
         vb VARBINARY(20), tx TEXT, bl BLOB, en ENUM('red','green'), se SET('a','b','c'), js JSON);
       CREATE TABLE `odd name` (`a b` INT, `select` VARCHAR(10) COLLATE utf8mb4_bin, `q``q` TEXT,
         PRIMARY KEY (`a b`));
+      CREATE TABLE embeddings (id INT PRIMARY KEY, v VECTOR(2) NOT NULL, w VECTOR(2),
+        VECTOR KEY (v) DISTANCE=cosine);
+      INSERT INTO embeddings VALUES (1, x'00ff0a0d1a5c2722', x'6162636465666768'),
+        (2, TO_VECTOR('[0, 2]'), TO_VECTOR('[2]'));
       CREATE TABLE empty_one (k VARCHAR(20) PRIMARY KEY);
       INSERT INTO customers (name, email) VALUES ('Ann', 'ann@example.org'), ('Bob', NULL),
         ('Zoë "Q" O''Neil\\\\\\n😀', 'z@example.org');

@@ -47,7 +47,7 @@ public final class QueryVariables {
               VariableTypes.integer(1, NearestQuery.MAX_EFFORT),
               (long) NearestQuery.DEFAULT_EFFORT)
           .hintable()
-          .newName();
+          .newNameIn07();
 
   /** The size of the sample from which one statement builds its histograms. */
   public static final SystemVariable<Long> HISTOGRAM_MEMORY =

@@ -1,5 +1,6 @@
 package io.polarj.sql.metadata.variable;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.sql.error.SqlError;
 import io.polarj.sql.metadata.account.Privilege;
 import java.util.EnumSet;
@@ -33,7 +34,8 @@ public final class SystemVariable<T> {
     IN_PLAN_KEY,
     HINTABLE,
     /** Release 0.4 does not know the name. */
-    NEW_IN_0_5
+    NEW_IN_0_5,
+    NEW_IN_0_7
   }
 
   static final List<Privilege> ADMINISTRATORS =
@@ -125,6 +127,11 @@ public final class SystemVariable<T> {
     return with(Trait.NEW_IN_0_5);
   }
 
+  /** Declares that release 0.6 does not know the name either. */
+  SystemVariable<T> newNameIn07() {
+    return newName().with(Trait.NEW_IN_0_7);
+  }
+
   /** Declares that release 0.4 accepts only the default. */
   SystemVariable<T> newValues() {
     return newValues(value -> !Objects.equals(value, initial));
@@ -180,6 +187,11 @@ public final class SystemVariable<T> {
   /** Whether only the releases from 0.5 on know the name. */
   public boolean isNew() {
     return traits.contains(Trait.NEW_IN_0_5);
+  }
+
+  /** The level from which every node knows a {@linkplain #isNew() new} variable or value. */
+  public FormatLevel knownFrom() {
+    return traits.contains(Trait.NEW_IN_0_7) ? FormatLevel.V0_7 : FormatLevel.V0_5;
   }
 
   /** Whether only the releases from 0.5 on accept the value. */

@@ -1,6 +1,5 @@
 package io.polarj.sql.session.variable;
 
-import io.polarj.platform.FormatLevel;
 import io.polarj.sql.context.Warnings;
 import io.polarj.sql.error.Deprecation;
 import io.polarj.sql.error.ErrorCode;
@@ -78,7 +77,9 @@ record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
     return value;
   }
 
-  /** The proxy could move the session to a node of release 0.4, which would ignore the value. */
+  /**
+   * The proxy could move the session to a node of an older release, which would ignore the value.
+   */
   private <T> void checkEffect(SystemVariable<T> variable, T value) {
     if (variable.support() == Support.HARMLESS) {
       warn(SqlError.OPTION_IGNORED, variable, "the variable has no effect in PolarJ");
@@ -86,7 +87,7 @@ record AssignedValues(Session session, Consumer<Warnings.Entry> warnings) {
       session
           .services()
           .engine()
-          .requireFormat(FormatLevel.V0_5, variable + " = " + variable.type().show(value));
+          .requireFormat(variable.knownFrom(), variable + " = " + variable.type().show(value));
     }
   }
 

@@ -64,7 +64,7 @@ public final class GlobalAssignments {
     globals.requireWithinSettings(variable, value);
     requireFormat(variable, value);
     if (variable.isNew(value)) {
-      session.services().engine().requireFormat(FormatLevel.V0_5, "SET PERSIST of " + variable);
+      session.services().engine().requireFormat(variable.knownFrom(), "SET PERSIST of " + variable);
     }
     if (CacheVariables.ALL.contains(variable)) {
       session.services().engine().requireFormat(FormatLevel.V0_6, "SET PERSIST of " + variable);
