@@ -11,6 +11,7 @@ import io.polarj.bench.storage.RecoveryCommand;
 import io.polarj.bench.storage.RestartCommand;
 import io.polarj.bench.sysbench.SysbenchCommand;
 import io.polarj.bench.tpcc.TpccCommand;
+import io.polarj.bench.vectors.VectorsCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -30,7 +31,8 @@ import picocli.CommandLine.Command;
       RecoveryCommand.class,
       RestartCommand.class,
       RoundTripsCommand.class,
-      ScaleCommand.class
+      ScaleCommand.class,
+      VectorsCommand.class
     })
 public final class BenchCommand implements Runnable {
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
