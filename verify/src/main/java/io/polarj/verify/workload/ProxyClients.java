@@ -95,6 +95,11 @@ public final class ProxyClients implements Workload {
     add(new HotRows(ENGINES.get(random.nextInt(ENGINES.size())), random.split("hot rows")));
   }
 
+  /** They need format level 0.7. */
+  public void addVectorSearches() {
+    add(new NearestRows(ENGINES.get(random.nextInt(ENGINES.size())), random.split("nearest rows")));
+  }
+
   /** They read the counters. {@code mayFail}: whether there are faults other than switchovers. */
   public void addIdleTransactions(boolean mayFail) {
     for (String engine : ENGINES) {

@@ -45,6 +45,7 @@ final class Database {
     Duration onFastClock = primaryWait.multipliedBy(9).dividedBy(10);
     clients.addCounters(onFastClock, this::hasEnded);
     clients.addTransactions();
+    clients.addVectorSearches();
     // Their snapshots hold purge back, which would hide its faults in every run.
     List<Fault> faults = plan.weightedFaults();
     if (faults.contains(Fault.SWITCHOVER)) {
