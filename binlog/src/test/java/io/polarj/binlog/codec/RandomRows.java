@@ -1,5 +1,6 @@
 package io.polarj.binlog.codec;
 
+import io.polarj.engine.codec.vector.FloatVectors;
 import io.polarj.engine.schema.Collation;
 import io.polarj.engine.schema.ColumnType;
 import io.polarj.engine.schema.PartialDates;
@@ -30,6 +31,7 @@ record RandomRows(Random random) {
           case BIT, SET -> between(1, 64);
           case CHAR, BINARY -> between(0, 255);
           case VARCHAR, VARBINARY, ENUM -> between(1, random.nextInt(255, 258));
+          case VECTOR -> Float.BYTES * between(1, 100);
           default -> 0;
         };
     int scale =
@@ -68,6 +70,7 @@ record RandomRows(Random random) {
       case TINYTEXT -> text(85);
       case TEXT, MEDIUMTEXT, LONGTEXT -> text(300);
       case BINARY -> bytes(length);
+      case VECTOR -> vector(length / Float.BYTES);
       case VARBINARY -> bytes(between(0, length));
       case TINYBLOB -> bytes(between(0, 255));
       case BLOB, MEDIUMBLOB, LONGBLOB -> bytes(between(0, 300));
@@ -112,6 +115,12 @@ record RandomRows(Random random) {
     byte[] bytes = new byte[length];
     IntStream.range(0, length).forEach(i -> bytes[i] = (byte) between(0, 255));
     return bytes;
+  }
+
+  private byte[] vector(int dimensions) {
+    float[] components = new float[dimensions];
+    IntStream.range(0, dimensions).forEach(i -> components[i] = (float) random.nextGaussian());
+    return FloatVectors.encode(components);
   }
 
   private byte[] point() {

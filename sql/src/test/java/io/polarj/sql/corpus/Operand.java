@@ -67,6 +67,7 @@ record Operand(TypeKind kind, String name, String type, String value) {
       case DATETIME -> variants(kind, "'2024-02-03 04:05:06.125'", "", "(6)");
       case TIMESTAMP -> variants(kind, "'2024-02-03 04:05:06.125'", "", "(2)");
       case GEOMETRY -> variants(kind, "POINT(1, 2)", "");
+      case VECTOR -> List.of(); // MySQL 8.4 has no such type.
     };
   }
 
