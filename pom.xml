@@ -73,6 +73,9 @@
     <!-- Liquibase 5 is not open source. -->
     <liquibase.version>4.33.0</liquibase.version>
     <hibernate.version>7.1.4.Final</hibernate.version>
+    <langchain4j.version>1.13.0-beta23</langchain4j.version>
+    <langchain4j-embeddings.version>1.20.0-beta30</langchain4j-embeddings.version>
+    <spring-ai.version>1.1.3</spring-ai.version>
     <mariadb-client.version>3.5.11</mariadb-client.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <tpch.version>1.4</tpch.version>
