@@ -23,7 +23,7 @@
         <include>deploy/compose.yaml</include>
         <include>deploy/helm/**</include>
       </includes>
-      <excludes><exclude>docs/regenerate</exclude></excludes>
+      <excludes><exclude>docs/regenerate</exclude><exclude>docs/build-site</exclude></excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
