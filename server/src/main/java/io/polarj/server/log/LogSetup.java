@@ -50,6 +50,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           "io.polarj.storage.chunkserver.LeadershipTransfers",
           "io.polarj.replication.failover",
           "io.polarj.engine.space",
+          "io.polarj.engine.instance.VectorRetrainer",
           "io.polarj.platform.net.tls",
           "io.polarj.platform.progress",
           "io.polarj.backup",

@@ -90,17 +90,21 @@ record MatchBinder(BindSession bind, RowScope scope, ExpressionBinder expression
   }
 
   RexNode distance(SqlCall call) {
-    VectorMetric metric =
+    List<VectorMetric> metrics =
         call.getOperandList().stream()
             .filter(SqlIdentifier.class::isInstance)
             .map(name -> scope.find(ColumnName.of((SqlIdentifier) name)))
             .filter(field -> field >= 0 && scope.source() != null)
             .flatMap(field -> trace(scope.source(), field).stream())
             .flatMap(Origin::metrics)
-            .findFirst()
-            .orElseThrow(VectorError.METRIC_WITHOUT_INDEX::with);
+            .distinct()
+            .toList();
+    if (metrics.size() != 1) {
+      throw (metrics.isEmpty() ? VectorError.METRIC_WITHOUT_INDEX : VectorError.SEVERAL_METRICS)
+          .with();
+    }
     List<RexNode> operands = new ArrayList<>(expressions.bindAll(call.getOperandList()));
-    operands.add(bind.rex.constant(metric.name()));
+    operands.add(bind.rex.constant(metrics.getFirst().name()));
     return bind.rex.makeCall(
         bind.validator.typeOf(call), FunctionLibrary.find(VectorFunctions.BY_NAME), operands);
   }

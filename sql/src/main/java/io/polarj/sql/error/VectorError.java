@@ -18,6 +18,10 @@ public enum VectorError implements ErrorCode {
   INDEX_ARGUMENTS(1210, "HY000", "Incorrect arguments to VECTOR INDEX: %s"),
   INDEX_WITH_NULL(1252, "42000", "All parts of a VECTOR index must be NOT NULL"),
   WRONG_DIMENSIONS(1292, "22007", "Incorrect vector value: %s"),
+  SEVERAL_METRICS(
+      4206,
+      "HY000",
+      "Cannot determine distance type for VEC_DISTANCE, the indexes have different ones. Name it with DISTANCE(a, b, metric)"),
   METRIC_WITHOUT_INDEX(
       4206,
       "HY000",

@@ -147,6 +147,17 @@ class VectorTypeTest {
   }
 
   @Test
+  void indexesWithDifferentMetricsAreNoDuplicatesAndLeaveTheMetricOpen() throws SQLException {
+    createTable();
+    sql.run("CREATE VECTOR INDEX same ON t (v) DISTANCE = cosine");
+    assertThat(sql.row("SHOW WARNINGS")).contains("1831");
+    assertThat(sql.rows("SELECT id FROM t WHERE VEC_DISTANCE(v, v) < 0.1")).hasSize(2);
+    sql.run("CREATE VECTOR INDEX other ON t (v) DISTANCE = dot");
+    assertThat(sql.rows("SHOW WARNINGS")).isEmpty();
+    assertErrors("4206 SELECT VEC_DISTANCE(v, v) FROM t");
+  }
+
+  @Test
   void aDefinitionRecreatesItsTable() throws SQLException {
     createTable();
     sql.run("ALTER TABLE t ADD VECTOR KEY other (v) `M` = '8' `DISTANCE` = 'DOT' COMMENT 'c'");

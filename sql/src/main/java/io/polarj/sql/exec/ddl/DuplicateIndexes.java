@@ -1,6 +1,7 @@
 package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.sql.error.Deprecation;
 import io.polarj.sql.session.Session;
@@ -32,6 +33,8 @@ final class DuplicateIndexes {
     return a.primary() == b.primary()
         && a.unique() == b.unique()
         && a.kind() == b.kind()
-        && a.columns().equals(b.columns());
+        && a.columns().equals(b.columns())
+        && (a.kind() != IndexKind.VECTOR
+            || a.options().vector().metric() == b.options().vector().metric());
   }
 }
