@@ -23,15 +23,23 @@ record SqlContender(SqlDialect dialect, Connection connection) implements Conten
     return dialect.name();
   }
 
-  @Override
-  public Result measure(VectorSet vectors, Duration warmUp, Duration time) throws SQLException {
+  /** Prepares the session, and fails now if a later run could not create its table. */
+  SqlContender prepared() throws SQLException {
     for (String sql : dialect.session()) {
       run(sql);
     }
-    run(
-        "CREATE TABLE %s (id INT PRIMARY KEY, v VECTOR(%d) NOT NULL)"
-            .formatted(TABLE, vectors.dimensions()));
-    try (Cleanup _ = () -> run("DROP TABLE " + TABLE)) {
+    createTable(1).close();
+    return this;
+  }
+
+  private Cleanup createTable(int dimensions) throws SQLException {
+    run("CREATE TABLE %s (id INT PRIMARY KEY, v VECTOR(%d) NOT NULL)".formatted(TABLE, dimensions));
+    return () -> run("DROP TABLE " + TABLE);
+  }
+
+  @Override
+  public Result measure(VectorSet vectors, Duration warmUp, Duration time) throws SQLException {
+    try (Cleanup _ = createTable(vectors.dimensions())) {
       insert(0, vectors.rows());
       long begin = System.nanoTime();
       run(dialect.createIndex());

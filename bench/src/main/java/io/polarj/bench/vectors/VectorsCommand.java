@@ -125,9 +125,9 @@ public final class VectorsCommand implements Callable<Integer> {
     try (Connection polarj = endpoint.connect();
         Connection postgres = pgvector == null ? null : DriverManager.getConnection(pgvector)) {
       List<Contender> contenders = new ArrayList<>();
-      contenders.add(new SqlContender(SqlDialect.POLARJ, polarj));
+      contenders.add(new SqlContender(SqlDialect.POLARJ, polarj).prepared());
       if (postgres != null) {
-        contenders.add(new SqlContender(SqlDialect.PGVECTOR, postgres));
+        contenders.add(new SqlContender(SqlDialect.PGVECTOR, postgres).prepared());
       }
       if (python != null) {
         contenders.add(new Hnswlib(python));
