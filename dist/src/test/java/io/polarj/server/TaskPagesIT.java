@@ -67,9 +67,11 @@ final class TaskPagesIT {
   void everyPageWithCommandsHasATest() throws IOException {
     Path docs = installation.resolve("docs");
     List<String> withCommands = new ArrayList<>();
-    try (Stream<Path> files =
-        Stream.concat(Files.list(docs.resolve("users")), Files.list(docs.resolve("operators")))) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".md")).toList()) {
+    try (Stream<Path> files = Files.walk(docs)) {
+      for (Path file :
+          files
+              .filter(each -> docs.relativize(each).toString().matches("(users|operators)/.*\\.md"))
+              .toList()) {
         List<CodeBlock> blocks = CodeBlock.of(file);
         assertThat(blocks)
             .as("%s, whose blocks must name a language", file)

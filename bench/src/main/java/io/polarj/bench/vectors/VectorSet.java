@@ -37,7 +37,9 @@ record VectorSet(
   static List<byte[]> read(Path file) throws IOException {
     List<byte[]> vectors = new ArrayList<>();
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      for (byte[] head; (head = in.readNBytes(Integer.BYTES)).length > 0; ) {
+      for (byte[] head = in.readNBytes(Integer.BYTES);
+          head.length > 0;
+          head = in.readNBytes(Integer.BYTES)) {
         int count =
             head.length < Integer.BYTES
                 ? 0

@@ -26,10 +26,13 @@ public final class KMeans {
 
   public static int cells(long rows, int vectorBytes) {
     int maxCells = Math.min(MAX_CELLS, MAX_COMPONENTS / Long.SIZE / VectorKeys.words(vectorBytes));
-    return Math.clamp(Math.min(rows / MIN_CELL_ROWS, (long) (2 * Math.sqrt(rows))), 1, maxCells);
+    return Math.clamp(
+        Math.min(rows / MIN_CELL_ROWS, (long) (2 * Math.sqrt((double) rows))), 1, maxCells);
   }
 
   /**
+   * Chooses up to this many centers.
+   *
    * @param sample returns {@link VectorKeys#point}s in a random order, once for each round
    * @param rows the number of rows that the sample stands for
    */

@@ -34,7 +34,7 @@ public record DistanceCall(VectorMetric metric, RexNode varying, RexNode constan
       case VectorFunctions.BY_NAME, "VECTOR_DISTANCE" ->
           call.getOperands().getLast() instanceof RexLiteral name
                   && name.getTypeName() == SqlTypeName.CHAR
-              ? VectorMetric.find(name.getValueAs(String.class))
+              ? VectorMetric.find(String.valueOf(name.getValueAs(String.class)))
               : Optional.empty();
       default -> Optional.empty();
     };
