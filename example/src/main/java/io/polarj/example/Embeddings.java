@@ -5,8 +5,8 @@ import dev.langchain4j.data.segment.TextSegment;
 import dev.langchain4j.model.embedding.EmbeddingModel;
 import dev.langchain4j.model.embedding.onnx.allminilml6v2q.AllMiniLmL6V2QuantizedEmbeddingModel;
 import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -32,13 +32,9 @@ public final class Embeddings {
 
   /** A value for a VECTOR column: little-endian floats. */
   public static byte[] bytes(Embedding embedding) {
-    ByteBuffer bytes = littleEndian(Float.BYTES * embedding.dimension());
-    bytes.asFloatBuffer().put(embedding.vector());
-    return bytes.array();
-  }
-
-  private static ByteBuffer littleEndian(int bytes) {
-    return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    byte[] bytes = new byte[Float.BYTES * embedding.dimension()];
+    ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer().put(embedding.vector());
+    return bytes;
   }
 
   /** Writes a vector for each line of a text file, as input for {@code polarj bench vectors}. */
@@ -54,11 +50,12 @@ public final class Embeddings {
             .map(TextSegment::from)
             .gather(Gatherers.windowFixed(BATCH_LINES))
             .toList();
-    try (OutputStream out =
-        new BufferedOutputStream(Files.newOutputStream(Path.of(arguments[1])))) {
+    try (var out =
+        new DataOutputStream(
+            new BufferedOutputStream(Files.newOutputStream(Path.of(arguments[1]))))) {
       for (List<TextSegment> batch : batches) {
         for (Embedding embedding : model.embedAll(batch).content()) {
-          out.write(littleEndian(Integer.BYTES).putInt(embedding.dimension()).array());
+          out.writeInt(Integer.reverseBytes(embedding.dimension()));
           out.write(bytes(embedding));
         }
       }

@@ -3,13 +3,16 @@ package io.polarj.sql.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.sql.bind.validate.BuiltInFunctions;
 import io.polarj.sql.expr.builtin.FunctionLibrary;
+import io.polarj.sql.expr.vector.VectorFunctions;
 import io.polarj.sql.protocol.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,8 +73,14 @@ class FixedKeysTest {
     client.run("SET @wanted = LAST_INSERT_ID(7), div_precision_increment = 7");
   }
 
+  /** VEC_DISTANCE needs an indexed column. */
+  static Stream<String> functionsOfConstants() {
+    return BuiltInFunctions.scalar().stream()
+        .filter(name -> !name.equals(VectorFunctions.BY_INDEX));
+  }
+
   @ParameterizedTest
-  @MethodSource("io.polarj.sql.bind.validate.BuiltInFunctions#scalar")
+  @MethodSource("functionsOfConstants")
   void aBuiltInFunctionOfConstantsIsAKeyUnlessItIsVolatile(String function) throws SQLException {
     // The call is never reached, so its arguments need not be valid.
     String key = "IF(TRUE, 7, %s(%s) IS NULL)".formatted(function, arguments(function));

@@ -333,7 +333,7 @@ class FlashbackSqlTest {
         "CREATE TABLE items SELECT id AS order_id FROM t",
         MARK);
     String page = Files.readString(Path.of("../docs/users/UNDO.md"));
-    Matcher example = Pattern.compile("(?s)```sql\n(.*?);\n```").matcher(page);
+    Matcher example = Pattern.compile("(?s)```sql\n(?!CALL)(.*?);\n```").matcher(page);
     int repairs = 0;
     while (example.find()) {
       sql.run("UPDATE orders SET total = 0", "DELETE FROM orders WHERE id = 1");

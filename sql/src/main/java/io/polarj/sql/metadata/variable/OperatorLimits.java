@@ -75,7 +75,8 @@ final class OperatorLimits {
       default_storage_engine default_week_format div_precision_increment explain_format
       explicit_defaults_for_timestamp foreign_key_checks innodb_ft_enable_stopword
       innodb_stats_auto_recalc insert_id last_insert_id lc_time_names polarj_as_of_timestamp
-      polarj_batch_execution polarj_commit_position polarj_read_consistency pseudo_thread_id
+      polarj_batch_execution polarj_commit_position polarj_read_consistency
+      polarj_vector_search_effort pseudo_thread_id
       restrict_fk_on_non_standard_key session_track_gtids session_track_schema
       session_track_state_change session_track_system_variables session_track_transaction_info
       sql_auto_is_null sql_generate_invisible_primary_key sql_log_bin sql_mode sql_notes

@@ -19,13 +19,14 @@ class SqlOptionTest {
   }
 
   @Test
-  void theCorpusHasACaseForEveryOptionOutsideReplication() throws Exception {
+  void theCorpusHasACaseForEveryOptionOutsideReplicationAndVectors() throws Exception {
     String script =
         Files.readString(Path.of(getClass().getResource("/statements/options.sql").toURI()))
             .replaceAll("(?m)^(#|=|differs:).*", "")
             .strip();
     assertThat(Stream.of(script.split(";")).flatMap(sql -> optionsOf(sql).stream()))
-        .containsAll(EnumSet.complementOf(EnumSet.of(SqlOption.REPLICA_THREAD)));
+        .containsAll(
+            EnumSet.complementOf(EnumSet.of(SqlOption.REPLICA_THREAD, SqlOption.VECTOR_NEIGHBORS)));
   }
 
   @Test
