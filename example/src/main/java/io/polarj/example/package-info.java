@@ -1,0 +1,2 @@
+/** Code that an application would write to use PolarJ. */
+package io.polarj.example;
