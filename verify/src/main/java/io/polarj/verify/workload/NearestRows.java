@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class NearestRows implements ClientGroup {
   private static final int CLIENTS = 2;
   private static final int SLOWDOWN = 3;
-  private static final int ROWS = 2200;
+  private static final int ROWS = 3000;
   private static final int COORDINATES = 1_000_000;
 
   private final String engine;
@@ -66,10 +66,23 @@ final class NearestRows implements ClientGroup {
                 random.nextInt(COORDINATES),
                 random.nextInt(COORDINATES));
     switch (random.nextInt(40)) {
-      case 0 -> statement.execute("ALTER TABLE trial.near DROP INDEX v, ADD VECTOR INDEX v (v)");
+      case 0 -> rebuildIfTrained(statement, vector);
       case 1, 2 -> compareWithScan(statement, vector);
       default -> move(statement, CLIENTS * random.nextInt(ROWS / CLIENTS) + client, vector, random);
     }
+  }
+
+  /** The first training is left to the primary's background job. */
+  private static void rebuildIfTrained(Statement statement, String vector) throws SQLException {
+    String explain =
+        "EXPLAIN FORMAT=TREE SELECT id FROM trial.near ORDER BY VEC_DISTANCE(v, %s) LIMIT 1"
+            .formatted(vector);
+    try (ResultSet plan = statement.executeQuery(explain)) {
+      if (plan.next() && plan.getString(1).contains("(cells: 1)")) {
+        return;
+      }
+    }
+    statement.execute("ALTER TABLE trial.near DROP INDEX v, ADD VECTOR INDEX v (v)");
   }
 
   private static void move(Statement statement, int id, String vector, RandomStream random)
