@@ -180,13 +180,18 @@ public final class PrivateReplica implements AutoCloseable {
         String table = Identifiers.quote(name.get(0)) + "." + Identifiers.quote(name.get(1));
         StringJoiner query = new StringJoiner(", ", "SELECT ", " FROM " + table);
         List<List<String>> columns = rows(server, "SHOW COLUMNS FROM " + table);
-        columns.forEach(
-            column -> contents.add(List.of(table, column.get(0), column.get(1), column.get(2))));
+        columns.forEach(column ->
+            contents.add(List.of(table, column.get(0), logged(column.get(1)), column.get(2))));
         columns.forEach(column -> query.add(Identifiers.quote(column.get(0))));
         rows(server, query.toString()).forEach(row -> contents.add(List.of(table, row.toString())));
       }
     }
     return contents;
+  }
+
+  /** The binary log has BLOB in place of VECTOR. */
+  private static String logged(String type) {
+    return type.startsWith("vector(") ? "blob" : type;
   }
 
   private static List<List<String>> rows(Connection server, String query) throws SQLException {
