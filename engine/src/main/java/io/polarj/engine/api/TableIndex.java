@@ -22,6 +22,12 @@ public interface TableIndex {
     return schema + '\0' + name + '\0';
   }
 
+  /** Whether the prefix is a whole {@link #key}. */
+  @Internal
+  static boolean isKey(String prefix) {
+    return prefix.endsWith("\0") && prefix.indexOf('\0') < prefix.length() - 1;
+  }
+
   /** Maps a name to the same text as every name that {@code equalsIgnoreCase} accepts. */
   static String ignoringCase(String name) {
     StringBuilder folded = new StringBuilder();

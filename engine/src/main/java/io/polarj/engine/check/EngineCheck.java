@@ -217,6 +217,9 @@ public final class EngineCheck {
           .filter(id -> !view.byId().containsKey(id))
           .forEach(id -> findings.add(name + ": table " + id + " of a partition is missing"));
     }
+    dictionary
+        .wronglyIndexed(view)
+        .forEach(id -> findings.add("dictionary: the index of names is wrong for table " + id));
   }
 
   /** Adds the tree's findings and pages. Returns whether it is valid. */

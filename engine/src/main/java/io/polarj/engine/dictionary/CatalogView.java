@@ -17,6 +17,8 @@ import org.pcollections.OrderedPMap;
  * The dictionary's contents at one catalog version. Immutable. The next version shares all that has
  * not changed, so a change costs only the logarithm of the number of tables, and a promoted node
  * continues from its replica's view without copying it.
+ *
+ * <p>A view that is not {@linkplain #isComplete complete} lacks tables that have not been read yet.
  */
 public final class CatalogView {
   /** Every index costs memory, and time in each DDL statement. The oldest one is evicted. */
@@ -32,6 +34,7 @@ public final class CatalogView {
           OrderedPMap.singleton(PERMANENT_INDEX, IndexedTables.empty(PERMANENT_INDEX)),
           Collections.emptySortedMap(),
           CatalogObjects.NONE,
+          0,
           0);
 
   private final long version;
@@ -41,19 +44,41 @@ public final class CatalogView {
   private final CatalogObjects objects;
   private final long definitionBytes;
 
+  /** The view has all tables with a lower id. */
+  private final long unreadFrom;
+
   private CatalogView(
       long version,
       StoredTables tables,
       OrderedPMap<TableIndex, IndexedTables> indexes,
       SortedMap<String, Collation> schemas,
       CatalogObjects objects,
-      long definitionBytes) {
+      long definitionBytes,
+      long unreadFrom) {
     this.version = version;
     this.tables = tables;
     this.indexes = indexes;
     this.schemas = schemas;
     this.objects = objects;
     this.definitionBytes = definitionBytes;
+    this.unreadFrom = unreadFrom;
+  }
+
+  public boolean isComplete() {
+    return unreadFrom == Long.MAX_VALUE;
+  }
+
+  long unreadFrom() {
+    return unreadFrom;
+  }
+
+  CatalogView unreadFrom(long id) {
+    return new CatalogView(version, tables, indexes, schemas, objects, definitionBytes, id);
+  }
+
+  /** Whether the table has been read, or is known not to exist. */
+  boolean knows(long id) {
+    return id < unreadFrom || byId().containsKey(id);
   }
 
   long version() {
@@ -73,9 +98,12 @@ public final class CatalogView {
     return tables.named(new ObjectName(schema, name));
   }
 
-  /** The ids of the tables that no name resolves to, and that are not the leaves of one. */
+  /**
+   * The ids of the tables that no name resolves to, and that are not the leaves of one. A view
+   * stays incomplete only if there were none.
+   */
   public Set<Long> unreachableIds() {
-    return tables.unreachableIds();
+    return isComplete() ? tables.unreachableIds() : Set.of();
   }
 
   /** The tables of a schema, ordered by name. */
@@ -124,7 +152,7 @@ public final class CatalogView {
           kept.minus(
               kept.keySet().stream().filter(it -> it != PERMANENT_INDEX).findFirst().orElseThrow());
     }
-    return new CatalogView(version, tables, kept, schemas, objects, definitionBytes);
+    return new CatalogView(version, tables, kept, schemas, objects, definitionBytes, unreadFrom);
   }
 
   CatalogView with(CatalogChange change, long newVersion) {
@@ -148,6 +176,7 @@ public final class CatalogView {
         nextIndexes,
         change.schemas() == null ? schemas : change.schemas(),
         change.objects(),
-        definitionBytes + growth);
+        definitionBytes + growth,
+        unreadFrom);
   }
 }

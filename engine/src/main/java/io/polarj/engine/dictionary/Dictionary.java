@@ -44,6 +44,7 @@ import java.util.function.Supplier;
  * 'A' u64 id     u64 AUTO_INCREMENT bound of a table
  * 'D' u64 id     u64 LSN of the table's drop, or NOT_YET; its file must be removed
  * 'F' u64 id     the floor of a leaf, see LeafFloors
+ * 'I'            the index of table names, see NameRows
  * 'B'            the files of the binary log, see BinlogIndex
  * 'H'            the flashback window, see HistoryRows
  * 'K'            the history of the primaries' clocks, see ClockRows
@@ -68,12 +69,13 @@ public final class Dictionary {
   private final BTree tree;
   private final ObjectRows objects;
   private final LeafFloors floors;
+  private final NameRows nameRows;
 
   /** A lower bound on the LSNs of the 'D' rows. */
   private final AtomicLong oldestDropLsn = new AtomicLong();
 
   private LongSupplier wallMillis = () -> 0;
-  private Runnable beforeReserving = () -> {};
+  private Runnable beforeChange = () -> {};
   private long version;
   private Consumer<Mtr> atCommitPoint;
 
@@ -83,6 +85,7 @@ public final class Dictionary {
     this.tree = tree;
     this.objects = new ObjectRows(tree);
     this.floors = new LeafFloors(tree);
+    this.nameRows = new NameRows(tree);
     this.version = version;
   }
 
@@ -154,14 +157,14 @@ public final class Dictionary {
     }
   }
 
-  /** Sets an action that completes the calls of {@link #skipId} before an id is reserved. */
-  public void beforeReserving(Runnable action) {
-    beforeReserving = action;
+  /** Sets an action that runs before an id is reserved or a table's row changes. */
+  public void beforeChange(Runnable action) {
+    beforeChange = action;
   }
 
   /** Reserves ids and returns the first. Thread-safe. */
   public long reserveIds(int count) {
-    beforeReserving.run();
+    beforeChange.run();
     long[] first = new long[1];
     tree.modify(
         key('N'),
@@ -183,7 +186,9 @@ public final class Dictionary {
 
   /** Reads all schemas, tables and objects into a new view. */
   public CatalogView load() {
-    return CatalogView.EMPTY.with(read(everything(CatalogView.EMPTY), CatalogView.EMPTY), version);
+    CatalogCache catalog = new CatalogCache(this, CatalogView.EMPTY);
+    catalog.reload(version);
+    return catalog.complete();
   }
 
   /** Notes a DICTIONARY record. A replica calls this for each record that it applies. */
@@ -196,98 +201,67 @@ public final class Dictionary {
     }
   }
 
-  /** Brings the catalog up to date without relying on noted changes. Returns the dropped ids. */
-  public List<Long> publishAll(CatalogCache catalog, long newVersion) {
-    unpublished = everything(catalog.view());
-    return publishChanges(catalog, newVersion);
+  /** The changes that have been noted since the last {@link #published} call. */
+  UnpublishedChanges unpublished() {
+    return unpublished;
   }
 
-  /** Reads only the changed rows into the catalog. Returns the ids of the dropped tables. */
-  public List<Long> publishChanges(CatalogCache catalog, long newVersion) {
-    return publishChanges(catalog, newVersion, _ -> {});
-  }
-
-  /** Also passes each dropped table to the consumer, while the catalog still has it. */
-  public List<Long> publishChanges(
-      CatalogCache catalog, long newVersion, Consumer<StoredTable> beforeDrop) {
-    CatalogChange change = read(unpublished, catalog.view());
-    List<Long> dropped =
-        change.tables().keySet().stream()
-            .filter(id -> change.tables().get(id) == null && catalog.stored(id) != null)
-            .toList();
-    dropped.forEach(id -> beforeDrop.accept(catalog.stored(id)));
-    catalog.publish(change, newVersion);
+  void published() {
     unpublished = new UnpublishedChanges();
-    return dropped;
   }
 
-  private UnpublishedChanges everything(CatalogView view) {
-    UnpublishedChanges all = new UnpublishedChanges();
-    all.add(ChangeScope.EVERYTHING);
-    all.tables.addAll(view.byId().keySet());
-    TreeCursor tables = tree.scan(KeyBounds.prefix(key('T')), false);
-    while (tables.next()) {
-      all.tables.add(ByteBuffer.wrap(tables.key()).getLong(1));
+  /** The ids of the first tables from an id on. */
+  public List<Long> tableIds(long firstId, int limit) {
+    List<Long> ids = new ArrayList<>();
+    TreeCursor rows = tree.scan(new KeyBounds(key('T', firstId), KeyBounds.after(key('T'))), false);
+    while (ids.size() < limit && rows.next()) {
+      ids.add(ByteBuffer.wrap(rows.key()).getLong(1));
     }
-    return all;
+    return ids;
   }
 
-  private CatalogChange read(UnpublishedChanges changed, CatalogView view) {
-    Set<String> dropping = names('X');
-    Map<Long, StoredTable> batch = pendingBatch();
-    Set<Long> ids = new TreeSet<>(changed.tables);
-    ids.addAll(batch.keySet());
-    dropping.forEach(schema -> ids.addAll(view.idsIn(schema)));
-    Map<Long, StoredTable> tables = new HashMap<>();
-    for (long id : ids) {
-      StoredTable row = table(id);
-      StoredTable table = row == null ? batch.get(id) : newest(row, batch);
-      tables.put(
-          id,
-          table != null && dropping.contains(table.def().schema())
-              ? afterSchemaDrop(table)
-              : table);
-    }
-    SortedMap<String, Collation> schemas = changed.schemas ? collations() : null;
-    if (schemas != null) {
-      schemas.keySet().removeAll(dropping);
-    }
-    return new CatalogChange(tables, schemas, readObjects(changed, view.objects(), dropping));
+  /** Whether the index of names is exact, which also means that no DDL on tables is unfinished. */
+  public boolean hasNameIndex() {
+    return nameRows.isMarked();
   }
 
-  /** The table as it will be in the recycle bin, or null. */
-  private StoredTable afterSchemaDrop(StoredTable table) {
-    Recycled origin = recycledOrigin(table.def().schema());
-    return origin == null ? null : RecycledRows.of(table, origin, table.def().version());
+  /** Brings the index of names up to date with the published catalog, unless DDL is unfinished. */
+  public void indexNames(CatalogCache catalog) {
+    if (!hasNameIndex()
+        && catalog.complete().unreachableIds().isEmpty()
+        && droppingSchemas().isEmpty()
+        && pendingBatch().isEmpty()) {
+      nameRows.mark(catalog.complete().byId());
+    }
+  }
+
+  /** The ids of the tables for which the index of names is wrong. */
+  public Set<Long> wronglyIndexed(CatalogView complete) {
+    return nameRows.wrongIds(complete.byId().values());
+  }
+
+  NameRows nameRows() {
+    return nameRows;
+  }
+
+  ObjectRows objects() {
+    return objects;
+  }
+
+  Set<String> droppingSchemas() {
+    return names('X');
   }
 
   /** Null unless the schema is moving to the recycle bin. */
-  private Recycled recycledOrigin(String schema) {
+  Recycled recycledOrigin(String schema) {
     byte[] row = tree.get(key('X', schema));
     return row == null || row.length == 0
         ? null
         : Recycled.ofSchemaKey(new String(row, StandardCharsets.UTF_8));
   }
 
-  private CatalogObjects readObjects(
-      UnpublishedChanges changed, CatalogObjects old, Set<String> dropping) {
-    Map<ObjectKey, String> definitions = new TreeMap<>();
-    if (changed.allObjects) {
-      old.definitions().keySet().forEach(key -> definitions.put(key, null));
-      definitions.putAll(objects.load());
-    } else if (!changed.objects.isEmpty()) {
-      definitions.putAll(objects.load(changed.objects));
-    }
-    CatalogObjects result = old;
-    for (Map.Entry<ObjectKey, String> entry : definitions.entrySet()) {
-      ObjectKey key = entry.getKey();
-      result = result.with(key, dropping.contains(key.schema()) ? null : entry.getValue());
-    }
-    return result;
-  }
-
   /** The schemas and their collations. */
-  private SortedMap<String, Collation> collations() {
+  SortedMap<String, Collation> collations() {
     SortedMap<String, Collation> collations = new TreeMap<>();
     TreeCursor cursor = tree.scan(KeyBounds.prefix(key('S')), false);
     while (cursor.next()) {
@@ -378,6 +352,13 @@ public final class Dictionary {
     }
   }
 
+  /** Precedes each change of tables. The ids are those whose own rows it writes. */
+  private void beginChange(List<Long> tableIds) {
+    beforeChange.run();
+    nameRows.unmark();
+    tableIds.forEach(id -> nameRows.beforeChange(id, this::table));
+  }
+
   /** Stores a definition in a step that is not the commit point of the running change. */
   private void putTableInPreparation(StoredTable table) {
     withCommitAction(null, () -> putTable(table));
@@ -430,6 +411,7 @@ public final class Dictionary {
    */
   public void dropSchema(String name, CatalogView view, Recycled origin) {
     finishBatch();
+    beginChange(List.of());
     ChangeScope scope = new ChangeScope(true, objects.keysIn(name));
     String row = origin == null ? "" : origin.schemaKey();
     tree.modify(key('X', name), new Change(scope, row.getBytes(StandardCharsets.UTF_8)));
@@ -480,6 +462,7 @@ public final class Dictionary {
   /** Adds a table or replaces its definition. Returns the LSN. */
   public long putTable(StoredTable table) {
     upgradeFormat();
+    beginChange(List.of(table.id()));
     return tree.modify(key('T', table.id()), new Change(table.id(), TableCodec.encode(table)));
   }
 
@@ -493,6 +476,7 @@ public final class Dictionary {
     }
     finishBatch();
     upgradeFormat();
+    beginChange(List.of());
     List<byte[]> rows = tables.stream().map(TableCodec::encode).toList();
     ByteBuffer batch =
         ByteBuffer.allocate(rows.stream().mapToInt(row -> Integer.BYTES + row.length).sum());
@@ -515,7 +499,7 @@ public final class Dictionary {
     tree.remove(key('R'));
   }
 
-  private Map<Long, StoredTable> pendingBatch() {
+  Map<Long, StoredTable> pendingBatch() {
     Map<Long, StoredTable> tables = new TreeMap<>();
     byte[] stored = tree.get(key('R'));
     ByteBuffer batch = ByteBuffer.wrap(stored == null ? new byte[0] : stored);
@@ -532,7 +516,7 @@ public final class Dictionary {
     return tables;
   }
 
-  private static StoredTable newest(StoredTable table, Map<Long, StoredTable> batch) {
+  static StoredTable newest(StoredTable table, Map<Long, StoredTable> batch) {
     StoredTable batched = batch.getOrDefault(table.id(), table);
     return batched.def().version() > table.def().version() ? batched : table;
   }
@@ -543,6 +527,7 @@ public final class Dictionary {
    */
   public void removeTable(long id) {
     finishBatch();
+    beginChange(List.of(id));
     noteDropped(id, Dropped.NOT_YET);
     noteDropped(id, tree.modify(key('T', id), new Change(id, null)));
   }

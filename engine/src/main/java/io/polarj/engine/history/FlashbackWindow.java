@@ -233,7 +233,7 @@ public abstract sealed class FlashbackWindow implements Flashback
     WindowState state = rows.state();
     Map<Long, Long> sampled = rows.first(state).map(first -> sample(state, first)).orElse(Map.of());
     Map<Long, Long> result = new HashMap<>();
-    for (StoredTable table : catalog.view().byId().values()) {
+    for (StoredTable table : catalog.complete().byId().values()) {
       long bytes = table.withLeafIds().stream().mapToLong(id -> sampled.getOrDefault(id, 0L)).sum();
       if (bytes > 0 && PartitionName.of(table.def()) == null) {
         result.put(table.id(), bytes);

@@ -10,7 +10,6 @@ import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.TreeLatches;
 import io.polarj.engine.redo.RedoGroup;
-import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.DatabaseHeader;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.ClockHistory;
@@ -41,7 +40,7 @@ public final class ColdReferences {
 
   private final MetadataPages pages;
   private final Dictionary dictionary;
-  private final CatalogCache catalog = new CatalogCache(CatalogView.EMPTY);
+  private final CatalogCache catalog;
   private final Set<Long> changedIndexes = new HashSet<>();
 
   /** By index id. Null until the dictionary has been read. */
@@ -52,6 +51,7 @@ public final class ColdReferences {
   public ColdReferences(Source source) {
     pages = new MetadataPages(source);
     dictionary = new Dictionary(SystemPages.dictionaryTree(pages, new TreeLatches()), 0);
+    catalog = new CatalogCache(dictionary, CatalogView.EMPTY);
   }
 
   /** Advances the copy by the next group of its redo. */
@@ -96,18 +96,16 @@ public final class ColdReferences {
   private void readDictionary() {
     if (coldTrees == null) {
       coldTrees = Map.of();
-      dictionary.publishAll(catalog, 0);
+      catalog.reload(0);
     } else {
-      dictionary.publishChanges(catalog, 0);
+      catalog.publishChanges(0);
     }
     Map<Long, Tree> trees = new HashMap<>();
-    for (StoredTable table : catalog.view().byId().values()) {
-      if (TableStorage.of(table.def()).cold()) {
-        table
-            .indexes()
-            .forEach(
-                index -> trees.put(index.indexId(), new Tree(table.spaceId(), index.rootPageNo())));
-      }
+    for (StoredTable table : catalog.coldTables()) {
+      table
+          .indexes()
+          .forEach(
+              index -> trees.put(index.indexId(), new Tree(table.spaceId(), index.rootPageNo())));
     }
     trees.keySet().stream()
         .filter(id -> !trees.get(id).equals(coldTrees.get(id)))

@@ -109,7 +109,7 @@ public final class EngineDiagnostics {
    * may change meanwhile.
    */
   public Map<String, Integer> unreachablePages() {
-    components.maintenance.reclaimAll(components.catalog.view());
+    components.maintenance.reclaimAll(components.catalog.complete());
     EngineCheck check = newCheck();
     run(check, Progress.silent());
     return check.unreachablePages();

@@ -79,7 +79,8 @@ public final class LsmShrinker implements AutoCloseable {
   public synchronized int runOnce() {
     Map<Long, SpaceUse> earlier = previous;
     previous = new HashMap<>();
-    if (components.catalog.view().byId().values().stream().noneMatch(LsmShrinker::isCandidate)) {
+    if (components.catalog.complete().byId().values().stream()
+        .noneMatch(LsmShrinker::isCandidate)) {
       return 0;
     }
     int replaced = 0;

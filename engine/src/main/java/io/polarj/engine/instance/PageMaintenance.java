@@ -2,7 +2,9 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.changebuffer.ChangeBuffer;
+import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
+import io.polarj.engine.dictionary.Dictionary;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
@@ -37,13 +39,16 @@ final class PageMaintenance {
   }
 
   /** No DDL statement has run since the start. Every stored structure must have its root here. */
-  void start(CatalogView catalog, RowLocks rowLocks) {
+  void start(CatalogCache catalog, Dictionary dictionary, RowLocks rowLocks) {
     Map<Integer, List<Integer>> roots = new TreeMap<>();
     // A change buffer root of 0 is the header, which is a root anyway.
     roots.put(Tablespaces.DICTIONARY, List.of(SystemPages.DICTIONARY_ROOT, changeBufferRoot));
     roots.put(Tablespaces.UNDO, List.of(SystemPages.UNDO_DIRECTORY));
-    for (StoredTable table : reclaimer.searched(catalog.byId())) {
-      roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
+    for (long id : reclaimer.searched(first -> dictionary.tableIds(first, Integer.MAX_VALUE))) {
+      StoredTable table = catalog.stored(id);
+      if (table != null) {
+        roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
+      }
     }
     reclaimer.start(roots);
     freeQueue.start();

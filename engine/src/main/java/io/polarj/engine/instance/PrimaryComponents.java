@@ -47,7 +47,6 @@ import io.polarj.pfs.file.FileSystem;
 import io.polarj.platform.clock.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
@@ -87,8 +86,8 @@ final class PrimaryComponents {
   /** How long the background work that visits every table waits after the start. */
   Duration headStart = Duration.ZERO;
 
-  /** The LSM tables that purge has yet to open. Its thread also does the search for them. */
-  private Iterator<StoredTable> unopenedLsmTables = Collections.emptyIterator();
+  /** The LSM tables that purge has yet to open. Null until it has read all tables. */
+  private Iterator<StoredTable> unopenedLsmTables;
 
   /** The dependencies of the kernel and of DDL that are created after them. */
   static final class Hooks implements CheckpointParticipant {
@@ -229,15 +228,12 @@ final class PrimaryComponents {
     this.headStart = headStart;
     kernel.start(headStart);
     SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
-    if (headStart.isZero()) {
+    if (headStart.isZero() && catalog.loaded().isComplete()) {
       unusedFiles.removeOrphans();
     }
     ForkMarker.consume(fileSystem, binlog::start);
-    unopenedLsmTables =
-        catalog.view().byId().values().stream()
-            .filter(table -> IndexStructure.of(table.def()) == IndexStructure.LSM)
-            .iterator();
     purge.afterRound(() -> {
+      loadMoreTables();
       releaseSpace();
       openLsmTables();
     });
@@ -246,11 +242,11 @@ final class PrimaryComponents {
     purge.startAfter(headStart);
     flashback.start();
     lsm.start();
-    maintenance.start(catalog.view(), transactions.rowLocks());
+    maintenance.start(catalog, dictionary, transactions.rowLocks());
   }
 
   StorageReports storageReports() {
-    return new StorageReports(catalog.view(), dictionary::has);
+    return new StorageReports(catalog.complete(), dictionary::has);
   }
 
   private void transactionEnded() {
@@ -258,17 +254,32 @@ final class PrimaryComponents {
     binlog.wake();
   }
 
+  private void loadMoreTables() {
+    statistics.loadMore();
+    if (catalog.loadMore().isComplete()) {
+      unusedFiles.removeOrphans();
+    }
+  }
+
   /**
    * Only open trees are compacted and counted. Purge's thread can open a table without its lock.
    */
   private void openLsmTables() {
+    if (!catalog.loaded().isComplete()) {
+      return;
+    }
+    if (unopenedLsmTables == null) {
+      unopenedLsmTables =
+          catalog.loaded().byId().values().stream()
+              .filter(table -> IndexStructure.of(table.def()) == IndexStructure.LSM)
+              .iterator();
+    }
     for (int i = 0; i < LSM_TABLES_PER_ROUND && unopenedLsmTables.hasNext(); i++) {
       tableById(unopenedLsmTables.next().id());
     }
   }
 
   private void releaseSpace() {
-    unusedFiles.removeOrphans();
     unusedFiles.removeDropped(purge.readerBound());
     maintenance.afterPurge(transactions.segments());
     if (rollbacks.idle() && prepared.none() && suspended.none()) {

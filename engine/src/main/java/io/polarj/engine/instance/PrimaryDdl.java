@@ -50,6 +50,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates, changes and drops schemas and tables. A change commits with one dictionary row, under
@@ -58,6 +60,8 @@ import java.util.stream.Stream;
  * writable while they are copied or indexed. Thread-safe.
  */
 public final class PrimaryDdl implements DdlEngine {
+  private static final Logger LOG = LoggerFactory.getLogger(PrimaryDdl.class);
+
   /** Keeps the key of a catalog object within the limit of the dictionary tree. */
   private static final int MAX_OBJECT_NAME_LENGTH = 300;
 
@@ -151,7 +155,7 @@ public final class PrimaryDdl implements DdlEngine {
 
   /** The highest version among the table and its partitions. */
   private int rowVersion(TableDef table) {
-    Map<Long, StoredTable> stored = catalog.view().byId();
+    Map<Long, StoredTable> stored = catalog.complete().byId();
     return stored.get(table.id()).withLeafIds().stream()
         .mapToInt(id -> stored.get(id).layout().version())
         .max()
@@ -181,14 +185,28 @@ public final class PrimaryDdl implements DdlEngine {
       try {
         result = binlog.withDdlEvent(work);
       } finally {
-        dictionary.publishChanges(catalog, dictionary.version());
+        catalog.publishChanges(dictionary.version());
       }
+      indexNames();
       lsn = kernel.redo().newestLsn();
     }
     statement.markChanged();
     kernel.redo().waitDurable(lsn);
     transactions.advance(lsn);
     return result;
+  }
+
+  /** Without the index, a start reads all tables. The next DDL statement tries again. */
+  void indexNames() {
+    synchronized (dictionaryLock) {
+      try {
+        if (kernel.formatLevel().atLeast(FormatLevel.V0_7)) {
+          dictionary.indexNames(catalog);
+        }
+      } catch (EngineException.NoSpace e) {
+        LOG.warn("the index of table names stays incomplete: {}", e.getMessage());
+      }
+    }
   }
 
   @Override
@@ -216,7 +234,7 @@ public final class PrimaryDdl implements DdlEngine {
           if (!catalog.schemaExists(schema)) {
             throw new EngineException.NoSuchSchema(schema);
           }
-          return dictionary.alterSchema(schema, collation, catalog.view());
+          return dictionary.alterSchema(schema, collation, catalog.complete());
         },
         ObjectName.ofSchema(schema));
   }
@@ -270,7 +288,7 @@ public final class PrimaryDdl implements DdlEngine {
     commit(
         statement,
         () -> {
-          dictionary.dropSchema(schema, catalog.view(), origin);
+          dictionary.dropSchema(schema, catalog.complete(), origin);
           return null;
         });
     for (TableDef table : dropped) {
@@ -389,7 +407,7 @@ public final class PrimaryDdl implements DdlEngine {
   }
 
   StoredTable require(String schema, String table) {
-    StoredTable stored = catalog.view().table(schema, table);
+    StoredTable stored = catalog.stored(schema, table);
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, table);
     }

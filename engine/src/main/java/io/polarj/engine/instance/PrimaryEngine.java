@@ -84,6 +84,7 @@ public final class PrimaryEngine implements ForwardedDdl {
   /** Durable on return. Older releases refuse the database from then on. Never lowers the level. */
   public void raiseFormatLevel(FormatLevel level) {
     FormatUpgrade.raise(kernel, dictionary(), level);
+    ddl.indexNames();
   }
 
   @Override
@@ -177,7 +178,7 @@ public final class PrimaryEngine implements ForwardedDdl {
     EngineTransaction own = (EngineTransaction) transaction;
     int heldBefore = own.lockOwner().metadata().count();
     own.lockMetadata(new ObjectName(schema, table), mode);
-    StoredTable stored = catalog.view().table(schema, table);
+    StoredTable stored = catalog.stored(schema, table);
     if (stored == null) {
       transactions.metadataLocks().releaseSince(own.lockOwner(), heldBefore);
       throw new EngineException.NoSuchTable(schema, table);

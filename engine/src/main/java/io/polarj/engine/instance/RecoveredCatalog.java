@@ -3,7 +3,6 @@ package io.polarj.engine.instance;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
-import io.polarj.engine.dictionary.ReplicaCatalog;
 import io.polarj.engine.kernel.Kernel;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
@@ -49,20 +48,23 @@ final class RecoveredCatalog {
 
   CatalogCache catalog(Dictionary dictionary) {
     if (inherited == null) {
-      CatalogCache catalog = new CatalogCache(CatalogView.EMPTY);
-      dictionary.publishAll(catalog, dictionary.version());
+      CatalogCache catalog = new CatalogCache(dictionary, CatalogView.EMPTY);
+      catalog.reload(dictionary.version());
       return catalog;
     }
-    CatalogCache catalog = new CatalogCache(inherited.view());
+    CatalogCache catalog = new CatalogCache(dictionary, inherited.view());
     dictionaryChanges.forEach(dictionary::noteChange);
-    dictionary.publishChanges(catalog, dictionary.version());
+    catalog.publishChanges(dictionary.version());
+    if (!dictionary.hasNameIndex()) {
+      catalog.complete(); // Only that shows which tables the interrupted DDL has left behind.
+    }
     return catalog;
   }
 
   StatisticsStore statistics(Dictionary dictionary, Kernel kernel) {
     StatisticsStore store = StatisticsStore.ofPrimary(dictionary.tree(), kernel);
     if (inherited == null) {
-      store.reloadAll();
+      store.reload();
     } else {
       store.adopt(inherited.statistics());
       analyzedTables.forEach(store::reload);

@@ -24,7 +24,6 @@ import io.polarj.engine.column.ColumnCache;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
-import io.polarj.engine.dictionary.ReplicaCatalog;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.history.ReplicaWindow;
@@ -150,7 +149,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     byte[] state = kernel.startCheckpoint().payload();
     long newestCommitLsn = state.length > Long.BYTES ? LogicalPayload.field(state, 1) : 0;
     binlog = new ReplicaBinlog(kernel, transactions, dictionary, newestCommitLsn);
-    catalog = new CatalogCache(CatalogView.EMPTY);
+    catalog = new CatalogCache(dictionary, CatalogView.EMPTY);
     lsmTrees =
         new LsmTrees(
             kernel,
@@ -258,11 +257,13 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     long applied = kernel.applyTo(durableLsn);
     table.prune(transactions.snapshots(), Long.MAX_VALUE);
     if (ready && catalogLsn != Long.MAX_VALUE) {
-      catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn(), this::beforeDrop));
+      catalogUpdated(catalog.publishChanges(kernel.appliedLsn(), this::beforeDrop));
     }
     droppedTables.closeUnused();
     if (ready) {
       reloadChangedStatistics();
+      catalog.loadMore();
+      statistics.loadMore();
       keepCatalogForPromotion();
     }
     binlog.releaseDroppedFiles();
@@ -282,7 +283,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
   private void keepCatalogForPromotion() {
     if (kernel.futurePageReads() == futurePageReadsAtServe) {
       catalogForPromotion =
-          new ReplicaCatalog(kernel.appliedLsn(), catalog.view(), statistics.summaries());
+          new ReplicaCatalog(kernel.appliedLsn(), catalog.loaded(), statistics.summaries());
     }
   }
 
@@ -319,11 +320,11 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     changeBuffer.openExisting();
     lsmTrees.reload();
     if (dictionaryLoaded) {
-      catalogUpdated(dictionary.publishChanges(catalog, kernel.appliedLsn()));
+      catalogUpdated(catalog.publishChanges(kernel.appliedLsn()));
       reloadChangedStatistics();
     } else {
-      catalogUpdated(dictionary.publishAll(catalog, kernel.appliedLsn()));
-      statistics.reloadAll();
+      catalogUpdated(catalog.reload(kernel.appliedLsn()));
+      statistics.reload();
       analyzedTables.clear();
       dictionaryLoaded = true;
     }
@@ -438,7 +439,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   @Override
   public List<LsmIndexStatus> lsmIndexes() {
-    return new StorageReports(catalog.view(), dictionary::has).lsmIndexes(lsmTrees);
+    return new StorageReports(catalog.complete(), dictionary::has).lsmIndexes(lsmTrees);
   }
 
   @Override
@@ -463,7 +464,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
 
   @Override
   public List<TableFile> tableFiles() {
-    return new StorageReports(catalog.view(), dictionary::has).files(fileSystem);
+    return new StorageReports(catalog.complete(), dictionary::has).files(fileSystem);
   }
 
   @Override
@@ -522,7 +523,7 @@ public final class ReplicaEngine implements ReadOnlyEngine {
     // A standby's readers do not delay DDL. Opening the snapshot first ensures that the definition
     // is never older than the rows read through it.
     own.openProvisionalSnapshot();
-    StoredTable stored = catalog.view().table(schema, name);
+    StoredTable stored = catalog.stored(schema, name);
     if (stored == null) {
       throw new EngineException.NoSuchTable(schema, name);
     }

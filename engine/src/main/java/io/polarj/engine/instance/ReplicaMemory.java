@@ -1,6 +1,5 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.dictionary.ReplicaCatalog;
 import io.polarj.engine.kernel.WarmStart;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

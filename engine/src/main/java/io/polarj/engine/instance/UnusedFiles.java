@@ -46,28 +46,28 @@ final class UnusedFiles {
   synchronized void cleanUp(FileSystem fileSystem, PrimaryBinlog binlog) {
     dictionary.finishSchemaDrops();
     dictionary.finishBatch();
-    dictionary.publishChanges(catalog, dictionary.version());
-    CatalogView view = catalog.view();
+    catalog.publishChanges(dictionary.version());
+    Set<Long> unreachable = catalog.loaded().unreachableIds();
     for (Dictionary.Dropped dropped : dictionary.dropped()) {
-      StoredTable table = view.byId().get(dropped.tableId());
-      if (table != null && !view.unreachableIds().contains(table.id())) {
+      StoredTable table = catalog.stored(dropped.tableId());
+      if (table != null && !unreachable.contains(table.id())) {
         dictionary.forgetDropped(dropped.tableId(), false);
       } else if (table == null && dropped.lsn() == Dictionary.Dropped.NOT_YET) {
         dictionary.noteDropped(dropped.tableId(), kernel.redo().newestLsn());
       }
     }
-    view.unreachableIds().forEach(dictionary::removeTable);
+    unreachable.forEach(dictionary::removeTable);
     Set<Long> others = new HashSet<>(binlog.spaceIds());
     dictionary.dropped().forEach(entry -> others.add(entry.tableId()));
-    orphanSearch = () -> removeUnknown(fileSystem, view, others);
-    dictionary.beforeReserving(this::removeOrphans);
+    orphanSearch = () -> removeUnknown(fileSystem, catalog.complete(), others);
+    dictionary.beforeChange(this::removeOrphans);
     // Publish again, in case a replica missed the record of the last change.
-    dictionary.publishChanges(catalog, dictionary.version());
+    catalog.publishChanges(dictionary.version());
   }
 
   /**
-   * Removes the files that had no owner at the start, unless that is done. It lists all files, so a
-   * promotion leaves it to purge or to the first creation of a file.
+   * Removes the files that had no owner at the start, unless that is done. It reads all tables and
+   * lists all files, so a start leaves it to purge or to the first change of a table.
    */
   synchronized void removeOrphans() {
     if (orphanSearch != null) {

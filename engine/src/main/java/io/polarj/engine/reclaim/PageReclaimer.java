@@ -19,14 +19,13 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,14 +95,11 @@ public final class PageReclaimer {
     }
   }
 
-  /** The tables whose roots {@link #start} needs. The cost does not depend on the others. */
-  public <T> List<T> searched(NavigableMap<Long, T> bySpaceId) {
+  /** The ids of the tables whose roots {@link #start} needs. Some may no longer exist. */
+  public List<Long> searched(LongFunction<List<Long>> idsFrom) {
     return Stream.concat(
-            listed.keySet().stream()
-                .filter(id -> id < firstSpaceId)
-                .map(id -> bySpaceId.get((long) id))
-                .filter(Objects::nonNull),
-            bySpaceId.tailMap((long) firstSpaceId).values().stream())
+            listed.keySet().stream().filter(id -> id < firstSpaceId).map(Integer::longValue),
+            idsFrom.apply(firstSpaceId).stream())
         .toList();
   }
 

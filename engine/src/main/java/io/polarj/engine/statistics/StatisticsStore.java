@@ -22,7 +22,9 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -39,22 +41,38 @@ public final class StatisticsStore implements Statistics {
   private static final byte SAMPLE = 'Y';
   private static final byte SUMMARY = 'Z';
 
+  private static final int SUMMARIES_PER_STEP = 1024;
+
+  /** The cached summaries. They include those of all tables below {@code unreadFrom}. */
+  public record Summaries(PMap<Long, TableStatistics> byId, long unreadFrom) {
+    private static final Summaries UNREAD = new Summaries(TreePMap.empty(), 0);
+
+    private Summaries with(long tableId, TableStatistics summary) {
+      return new Summaries(
+          summary == null ? byId.minus(tableId) : byId.plus(tableId, summary), unreadFrom);
+    }
+
+    /** A cached summary stays, because it can be newer than the one that was read. */
+    private Summaries withRead(Map<Long, TableStatistics> read, long end) {
+      Map<Long, TableStatistics> added = new HashMap<>(read);
+      added.keySet().removeIf(byId::containsKey);
+      return new Summaries(byId.plusAll(added), Math.max(unreadFrom, end));
+    }
+  }
+
   private final BTree tree;
   private final Kernel kernel;
-  private final AtomicReference<PMap<Long, TableStatistics>> summaries =
-      new AtomicReference<>(TreePMap.empty());
+  private final AtomicReference<Summaries> summaries = new AtomicReference<>(Summaries.UNREAD);
 
   private StatisticsStore(BTree dictionary, Kernel kernel) {
     this.tree = dictionary;
     this.kernel = kernel;
   }
 
-  /** The store is empty until {@link #reloadAll} or {@link #adopt} is called. */
   public static StatisticsStore ofPrimary(BTree dictionary, Kernel kernel) {
     return new StatisticsStore(dictionary, kernel);
   }
 
-  /** The store is empty until the thread that applies redo calls {@link #reloadAll}. */
   public static StatisticsStore ofReplica(BTree dictionary) {
     return new StatisticsStore(dictionary, null);
   }
@@ -63,45 +81,71 @@ public final class StatisticsStore implements Statistics {
     return ByteBuffer.allocate(1 + Long.BYTES).put(kind).putLong(tableId).array();
   }
 
-  public void reloadAll() {
-    Map<Long, TableStatistics> stored = new HashMap<>();
-    TreeCursor rows = tree.scan(KeyBounds.prefix(new byte[] {SUMMARY}), false);
-    while (rows.next()) {
-      stored.put(
-          ByteBuffer.wrap(rows.key()).getLong(1), StatisticsCodec.decodeSummary(rows.value()));
-    }
-    summaries.set(TreePMap.from(stored));
+  /** Discards the cache, and reads the first summaries. */
+  public void reload() {
+    summaries.set(Summaries.UNREAD);
+    loadMore();
   }
 
-  /** The current summaries by table id. Immutable. */
-  public PMap<Long, TableStatistics> summaries() {
+  /** Reads the next few summaries, unless all are cached. One thread at a time. */
+  public void loadMore() {
+    long from = summaries().unreadFrom;
+    if (from == Long.MAX_VALUE) {
+      return;
+    }
+    NavigableMap<Long, TableStatistics> read = new TreeMap<>();
+    TreeCursor rows =
+        tree.scan(new KeyBounds(key(SUMMARY, from), KeyBounds.after(new byte[] {SUMMARY})), false);
+    while (read.size() < SUMMARIES_PER_STEP && rows.next()) {
+      read.put(ByteBuffer.wrap(rows.key()).getLong(1), StatisticsCodec.decodeSummary(rows.value()));
+    }
+    long end = read.size() < SUMMARIES_PER_STEP ? Long.MAX_VALUE : read.lastKey() + 1;
+    summaries.updateAndGet(cached -> cached.withRead(read, end));
+  }
+
+  public Summaries summaries() {
     return summaries.get();
   }
 
   /** Continues from the {@link #summaries} of another store on the same dictionary. */
-  public void adopt(PMap<Long, TableStatistics> others) {
+  public void adopt(Summaries others) {
     summaries.set(others);
   }
 
   /** Reads a table's summary after its STATISTICS record has been applied. */
   public void reload(long tableId) {
+    cache(tableId, read(tableId));
+  }
+
+  private TableStatistics read(long tableId) {
     byte[] stored = tree.get(key(SUMMARY, tableId));
-    cache(tableId, stored == null ? null : StatisticsCodec.decodeSummary(stored));
+    return stored == null ? null : StatisticsCodec.decodeSummary(stored);
   }
 
   private void cache(long tableId, TableStatistics summary) {
-    summaries.updateAndGet(
-        all -> summary == null ? all.minus(tableId) : all.plus(tableId, summary));
+    summaries.updateAndGet(cached -> cached.with(tableId, summary));
   }
 
   @Override
   public TableStatistics of(TableDef table) {
-    return summaries().get(table.id());
+    return of(table.id());
   }
 
   @Override
   public TableStatistics of(Partition leaf) {
-    return summaries().get(leaf.tableId());
+    return of(leaf.tableId());
+  }
+
+  private TableStatistics of(long tableId) {
+    Summaries cached = summaries();
+    TableStatistics summary = cached.byId.get(tableId);
+    if (summary != null || tableId < cached.unreadFrom) {
+      return summary;
+    }
+    TableStatistics read = read(tableId);
+    return read == null
+        ? null
+        : summaries.updateAndGet(now -> now.withRead(Map.of(tableId, read), 0)).byId.get(tableId);
   }
 
   @Override

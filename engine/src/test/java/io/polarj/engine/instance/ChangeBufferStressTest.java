@@ -205,7 +205,7 @@ final class ChangeBufferStressTest {
   private void assertNothingIsLeftMarked() {
     primary.diagnostics().purgeNow();
     primary.diagnostics().changeBuffer().mergeAll();
-    var table = primary.tables().of(primary.catalogCache().view().table(SCHEMA, TABLE)).data();
+    var table = primary.tables().of(primary.catalogCache().stored(SCHEMA, TABLE)).data();
     assertThat(table.secondaries().getFirst().tree().check().records())
         .isEqualTo(table.clustered().tree().check().records());
     assertThat(primary.status().counters())

@@ -110,7 +110,7 @@ final class ChangeBufferTest {
   }
 
   private TableData data() {
-    return engine.tables().of(engine.catalogCache().view().table(SCHEMA, TABLE)).data();
+    return engine.tables().of(engine.catalogCache().stored(SCHEMA, TABLE)).data();
   }
 
   private long indexId() {

@@ -155,8 +155,9 @@ class IncrementalCatalogTest {
       // Stops within the statement's redo first, as a replica may.
       replica.applyTo(random.nextLong(replica.appliedLsn(), end + 1));
       replica.applyTo(end);
-      CatalogCache loaded = new CatalogCache(CatalogView.EMPTY);
-      new Dictionary(primary.dictionary().tree(), 0).publishAll(loaded, 0);
+      CatalogCache loaded =
+          new CatalogCache(new Dictionary(primary.dictionary().tree(), 0), CatalogView.EMPTY);
+      loaded.reload(0);
       for (Catalog catalog : List.of(primary.catalog(), replica.catalog())) {
         assertThat(catalog.schemas()).as("step %d", step).isEqualTo(loaded.schemas());
         assertThat(tables(catalog)).as("step %d", step).isEqualTo(tables(loaded));
@@ -184,7 +185,7 @@ class IncrementalCatalogTest {
     return List.of(
         catalog.schemas(),
         tables(catalog),
-        List.copyOf(engine.catalogCache().view().byId().keySet()),
+        List.copyOf(engine.catalogCache().complete().byId().keySet()),
         catalog.objects().definitions(),
         catalog.heapBytes(),
         tables(catalog).stream()

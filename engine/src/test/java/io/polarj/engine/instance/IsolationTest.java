@@ -377,7 +377,7 @@ class IsolationTest {
   /** Counts the records in the trees, including delete-marked ones. */
   private record TableRows(PrimaryEngine engine) {
     long stored(int index) {
-      var data = engine.tables().of(engine.catalogCache().view().table(SCHEMA, TABLE)).data();
+      var data = engine.tables().of(engine.catalogCache().stored(SCHEMA, TABLE)).data();
       var tree = index == 0 ? data.clustered().tree() : data.secondaries().get(index - 1).tree();
       return tree.check().records();
     }

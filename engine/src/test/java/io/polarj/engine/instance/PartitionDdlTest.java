@@ -339,8 +339,8 @@ class PartitionDdlTest {
       recovered.diagnostics().awaitRollbackOfLosers();
       assertThat(contents(recovered)).as(where).isIn(allowed);
       assertThat(recovered.diagnostics().check()).as(where).isEmpty();
-      assertThat(recovered.catalogCache().view().unreachableIds()).as(where).isEmpty();
-      Set<Long> known = new HashSet<>(recovered.catalogCache().view().byId().keySet());
+      assertThat(recovered.catalogCache().complete().unreachableIds()).as(where).isEmpty();
+      Set<Long> known = new HashSet<>(recovered.catalogCache().complete().byId().keySet());
       recovered.dictionary().dropped().forEach(dropped -> known.add(dropped.tableId()));
       assertThat(
               restarted.readdir("/data").stream()

@@ -86,7 +86,7 @@ class RollbackRaceTest {
             id -> null,
             (table, index) -> true,
             false)
-        .of(engine.catalogCache().view().table(SCHEMA, TABLE));
+        .of(engine.catalogCache().stored(SCHEMA, TABLE));
   }
 
   private static Mtr hooked(Mtr mtr, AtomicReference<Runnable> next) {

@@ -109,7 +109,7 @@ class UndoneInsertTest {
 
   /** For each index, its records including the delete-marked ones. */
   private List<Long> records() {
-    TableData table = engine.tables().of(engine.catalogCache().view().table(SCHEMA, TABLE)).data();
+    TableData table = engine.tables().of(engine.catalogCache().stored(SCHEMA, TABLE)).data();
     return Stream.concat(Stream.of(table.clustered()), table.secondaries().stream())
         .map(index -> index.tree().check().records())
         .toList();
