@@ -9,6 +9,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures operations on one cluster, enlarges it in one dimension, and measures them again. */
@@ -35,28 +37,29 @@ record GrowthSearch(List<Operation> operations, Set<Count> counts) {
     List<Finding> findings = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       Operation operation = operations.get(i);
-      boolean declared = operation.mayGrowWith().contains(dimension);
+      Map<Count, Long> was = before.get(i);
       Map<Count, Long> after = measure(specimen, operation, new EnumMap<>(Count.class));
-      for (int n = 0;
-          n < CONFIRMATIONS && !declared && !grown(before.get(i), after).isEmpty();
-          n++) {
+      BooleanSupplier declared =
+          () -> grown(was, after).allMatch(count -> operation.declares(dimension, count));
+      for (int n = 0; n < CONFIRMATIONS && !declared.getAsBoolean(); n++) {
         Meter.awaitQuiet();
         measure(specimen, operation, after);
       }
-      String grown = grown(before.get(i), after);
+      String grown =
+          grown(was, after)
+              .map(count -> count.describe(was.getOrDefault(count, 0L), after.get(count)))
+              .collect(joining("; "));
       if (!grown.isEmpty()) {
-        findings.add(new Finding(operation.name(), declared, grown));
+        findings.add(new Finding(operation.name(), declared.getAsBoolean(), grown));
       }
     }
     return findings;
   }
 
-  private String grown(Map<Count, Long> small, Map<Count, Long> large) {
+  private Stream<Count> grown(Map<Count, Long> small, Map<Count, Long> large) {
     return counts.stream()
         .sorted()
-        .filter(count -> count.grows(small.getOrDefault(count, 0L), large.getOrDefault(count, 0L)))
-        .map(count -> count.describe(small.getOrDefault(count, 0L), large.getOrDefault(count, 0L)))
-        .collect(joining("; "));
+        .filter(count -> count.grows(small.getOrDefault(count, 0L), large.getOrDefault(count, 0L)));
   }
 
   /** Lowers the counts to those of the operation's runs, and returns them. */

@@ -24,11 +24,22 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param runs how often it is measured; the lowest counts have the least background work
  * @param mayGrowWith what its result or its purpose depends on
+ * @param mounts whether it mounts the volume, which reads the metadata of every file but no page
  */
 @NullMarked
-record Operation(String name, int runs, Specimen.Step step, Set<Dimension> mayGrowWith) {
+record Operation(
+    String name, int runs, Specimen.Step step, Set<Dimension> mayGrowWith, boolean mounts) {
   private static final int STATEMENT_RUNS = 5;
   private static final int COMMAND_RUNS = 2;
+
+  Operation(String name, int runs, Specimen.Step step, Set<Dimension> mayGrowWith) {
+    this(name, runs, step, mayGrowWith, false);
+  }
+
+  boolean declares(Dimension dimension, Count count) {
+    boolean addsFiles = dimension == TABLES || dimension == PARTITIONS;
+    return mayGrowWith.contains(dimension) || (mounts && addsFiles && count != Count.PAGES);
+  }
 
   /** In the order in which they run. A restart ends the idle connections, so it is the last. */
   static List<Operation> all(Duration idleTime) {
@@ -77,15 +88,20 @@ record Operation(String name, int runs, Specimen.Step step, Set<Dimension> mayGr
         quick("metrics", it -> it.get("/metrics")).growingWith(INSTANCES),
         command("status", it -> it.command("status")).growingWith(INSTANCES),
         command("snapshot", Operation::snapshot),
-        command("backup", it -> it.command("backup create --quick")).growingWith(BACKUPS),
+        command("backup", it -> it.command("backup create --quick"))
+            .growingWith(BACKUPS)
+            .mounting(),
         command("backup-list", it -> it.command("backup list")).growingWith(BACKUPS),
-        command("clone", Operation::cloneAndPurge).growingWith(TABLES, PARTITIONS, ACCOUNTS),
+        command("clone", Operation::cloneAndPurge).growingWith(ACCOUNTS).mounting(),
         new Operation("idle", 1, _ -> Waits.pause(idleTime), Set.of(INSTANCES)),
-        command("add-replica", Operation::addReplica)
-            .growingWith(TABLES, PARTITIONS, ACCOUNTS, DATA),
+        command("add-replica", Operation::addReplica).growingWith(ACCOUNTS, DATA).mounting(),
         command("switchover", Specimen::switchOver).growingWith(CONNECTIONS),
         new Operation(
-            "restart", 1, Specimen::restart, Set.of(DATA, CONNECTIONS, INSTANCES, SNAPSHOTS)));
+                "restart",
+                1,
+                Specimen::restart,
+                Set.of(DATA, ACCOUNTS, CONNECTIONS, INSTANCES, SNAPSHOTS))
+            .mounting());
   }
 
   private static Operation sql(String name, String... statements) {
@@ -101,7 +117,11 @@ record Operation(String name, int runs, Specimen.Step step, Set<Dimension> mayGr
   }
 
   private Operation growingWith(Dimension... dimensions) {
-    return new Operation(name, runs, step, Set.of(dimensions));
+    return new Operation(name, runs, step, Set.of(dimensions), mounts);
+  }
+
+  private Operation mounting() {
+    return new Operation(name, runs, step, mayGrowWith, true);
   }
 
   private static void snapshot(Specimen it) throws IOException {
