@@ -92,6 +92,13 @@ final class InstanceConfinementTest {
                 .run(_ -> {}, Optional.empty(), RoleHosting.THREADS);
         SqlSession db = administrator(port)) {
       assertThat(db.run("SHOW CREATE USER root")).contains(HASHES.listedHash(), HASHES.sha1());
+      tool("instance create own --from db --trusted").done();
+      assertThat(db.run("SHOW CREATE USER root")).contains(HASHES.listedHash(), HASHES.sha1());
+      int ownPort = new InstanceDirectory(data, "own").read().orElseThrow().spec().primaryPort();
+      try (SqlSession own =
+          SqlSession.open("jdbc:mariadb://127.0.0.1:" + ownPort + "/?user=owner&password=own")) {
+        own.run("SET GLOBAL polarj_column_cache_size = @@polarj_column_cache_size + 1");
+      }
       tool("instance create shop --set secure.file.priv="
               + Files.createDirectory(root.resolve("files")))
           .done();

@@ -38,7 +38,8 @@ final class InstanceNeighboursTest {
             name,
             port,
             InstanceOrigin.newVolume(port, 0, 0, 0),
-            new InstanceSpec(List.of("local"), 0, port, 0, false, settings))
+            new InstanceSpec(
+                List.of("local"), 0, port, 0, false, settings, name.startsWith("branch-")))
         .withRevision(1);
   }
 

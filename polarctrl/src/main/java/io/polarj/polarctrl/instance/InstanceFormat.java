@@ -17,13 +17,17 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class InstanceFormat {
   /** Version 1 lacks the time to wake. */
-  private static final int VERSION = 2;
+  private static final int BASIC_VERSION = 2;
+
+  /** Appends {@code trusted}. It needs format level 0.7, so only a record that needs it has it. */
+  private static final int VERSION = 3;
 
   private InstanceFormat() {}
 
   public static String encode(InstanceRecord record) {
     MessageWriter out = new MessageWriter();
-    out.putByte(VERSION).putString(record.name()).putLong(record.id());
+    int version = record.spec().trusted() == trustedByName(record.name()) ? BASIC_VERSION : VERSION;
+    out.putByte(version).putString(record.name()).putLong(record.id());
     out.putLong(record.revision()).putLong(record.generation()).putString(record.state().name());
     InstanceOrigin origin = record.origin();
     out.putString(origin.parent()).putLong(origin.parentVolume()).putInt(origin.snapshot());
@@ -41,6 +45,9 @@ public final class InstanceFormat {
         .forEach(
             (host, it) -> out.putString(host).putLong(it.generation()).putString(it.problem()));
     out.putLong(record.wakeMillis());
+    if (version == VERSION) {
+      out.putBoolean(spec.trusted());
+    }
     out.putInt(Hashes.crc32c(out.toByteArray(), 0, out.length()));
     return Base64.getEncoder().encodeToString(out.toByteArray());
   }
@@ -59,6 +66,16 @@ public final class InstanceFormat {
     if (version < 1 || version > VERSION) {
       throw new IllegalArgumentException("the record of an instance needs a later release");
     }
+    InstanceRecord record = basicFields(in, version);
+    return record.withTrust(version == VERSION ? in.getBoolean() : trustedByName(record.name()));
+  }
+
+  /** Before version 3, exactly the branches were trusted. */
+  private static boolean trustedByName(String name) {
+    return name.startsWith("branch-");
+  }
+
+  private static InstanceRecord basicFields(MessageReader in, int version) {
     return new InstanceRecord(
         in.getString(),
         in.getLong(),

@@ -160,6 +160,21 @@ public record InstanceRecord(
         name, id, revision, generation, newState, origin, volume, newSpec, 0, outcomes, wakeMillis);
   }
 
+  InstanceRecord withTrust(boolean trusted) {
+    return new InstanceRecord(
+        name,
+        id,
+        revision,
+        generation,
+        state,
+        origin,
+        volume,
+        spec.withTrust(trusted),
+        deletedMinutes,
+        outcomes,
+        wakeMillis);
+  }
+
   public InstanceRecord withRevision(long number) {
     return new InstanceRecord(
         name,

@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param firstPort the first of its {@link #PORTS} ports, which are the same on all hosts; or 0
  * @param ownPort replaces {@code firstPort} as the primary's port, on its own hosts only; or 0
  * @param settings the values that differ from the pool's
+ * @param trusted whether it is the operator's own, like the default instance, and not a team's
  */
 @NullMarked
 public record InstanceSpec(
@@ -21,7 +22,8 @@ public record InstanceSpec(
     int firstPort,
     int ownPort,
     boolean deletionProtected,
-    Map<String, String> settings) {
+    Map<String, String> settings,
+    boolean trusted) {
   public static final int PORTS = 10;
 
   /** The ports before this offset are for clients, and the others for the nodes. */
@@ -32,6 +34,17 @@ public record InstanceSpec(
   public InstanceSpec {
     hosts = List.copyOf(hosts);
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+  }
+
+  /** An instance for a team. */
+  public InstanceSpec(
+      List<String> hosts,
+      int replicas,
+      int firstPort,
+      int ownPort,
+      boolean deletionProtected,
+      Map<String, String> settings) {
+    this(hosts, replicas, firstPort, ownPort, deletionProtected, settings, false);
   }
 
   /** Without a block, it has one node and no port but its own, like a branch of release 0.5. */
@@ -79,16 +92,22 @@ public record InstanceSpec(
   }
 
   public InstanceSpec withPorts(int first, int own) {
-    return new InstanceSpec(hosts, replicas, first, own, deletionProtected, settings);
+    return new InstanceSpec(hosts, replicas, first, own, deletionProtected, settings, trusted);
   }
 
   /** For several hosts, each of which runs one node. */
   public InstanceSpec withHosts(List<String> names) {
     return new InstanceSpec(
-        names, names.size() - 1, firstPort, ownPort, deletionProtected, settings);
+        names, names.size() - 1, firstPort, ownPort, deletionProtected, settings, trusted);
   }
 
   public InstanceSpec withSettings(Map<String, String> values) {
-    return new InstanceSpec(hosts, replicas, firstPort, ownPort, deletionProtected, values);
+    return new InstanceSpec(
+        hosts, replicas, firstPort, ownPort, deletionProtected, values, trusted);
+  }
+
+  public InstanceSpec withTrust(boolean value) {
+    return new InstanceSpec(
+        hosts, replicas, firstPort, ownPort, deletionProtected, settings, value);
   }
 }

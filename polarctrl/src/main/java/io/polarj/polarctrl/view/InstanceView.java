@@ -27,6 +27,7 @@ public record InstanceView(
     List<String> hosts,
     String parent,
     boolean deletionProtected,
+    boolean trusted,
     int keptMinutes,
     Map<String, String> settings,
     List<String> problems) {
@@ -49,6 +50,7 @@ public record InstanceView(
         spec.hosts(),
         record.origin().parent(),
         spec.deletionProtected(),
+        spec.trusted(),
         record.state() == InstanceState.DELETED
             ? InstanceRecord.RETENTION_MINUTES - record.deletedMinutes()
             : 0,

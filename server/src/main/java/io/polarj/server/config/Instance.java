@@ -32,9 +32,11 @@ public record Instance(String name, Optional<InstanceRecord> record) {
     return name.equals(ClusterIdentity.VOLUME);
   }
 
-  /** Whether it is for a team of its own. A branch has the users and files of the default one. */
+  /**
+   * Whether it is for a team of its own. A trusted one has the users and files of the default one.
+   */
   public boolean isConfined() {
-    return !isDefault() && !name.startsWith(BRANCH_PREFIX);
+    return !isDefault() && record.filter(it -> it.spec().trusted()).isEmpty();
   }
 
   /** The record, if PolarCtrl has it. */

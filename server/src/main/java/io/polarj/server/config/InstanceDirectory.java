@@ -240,7 +240,9 @@ public record InstanceDirectory(Path pool, String name) {
         .next(port == 0 ? InstanceState.CREATING : InstanceState.RUNNING);
   }
 
-  /** A branch begins with one node on the host that creates it, and without a proxy. */
+  /**
+   * A branch is trusted. It begins with one node on the host that creates it, and without a proxy.
+   */
   public static InstanceSpec branchSpec(ClusterIdentity cluster, int port) {
     return new InstanceSpec(
         List.of(cluster.hosts().self().name()),
@@ -248,7 +250,8 @@ public record InstanceDirectory(Path pool, String name) {
         0,
         port,
         false,
-        Map.of(ClientKeys.PROXY.name(), "off"));
+        Map.of(ClientKeys.PROXY.name(), "off"),
+        true);
   }
 
   public void write(InstanceRecord record) {

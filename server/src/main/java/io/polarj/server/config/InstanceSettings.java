@@ -113,10 +113,10 @@ public final class InstanceSettings {
         .toList();
   }
 
-  /** A branch rehearses the work of the default instance, with its users and its files. */
+  /** A trusted instance has the users and the files of the default one. */
   private static boolean inherits(InstanceRecord record, String key) {
     if (isUser(key) || key.equals(ClientKeys.SECURE_FILE_PRIV.name())) {
-      return key.equals("user.root.password") || record.name().startsWith(Instance.BRANCH_PREFIX);
+      return key.equals("user.root.password") || record.spec().trusted();
     }
     return key.equals(BackupKeys.COLD_TARGET.name())
         ? record.origin().family() == InstanceOrigin.DEFAULT_FAMILY

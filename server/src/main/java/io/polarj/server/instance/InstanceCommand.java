@@ -1,5 +1,6 @@
 package io.polarj.server.instance;
 
+import io.polarj.platform.FormatLevel;
 import io.polarj.polarctrl.instance.InstanceRecord;
 import io.polarj.polarctrl.instance.InstanceSpec;
 import io.polarj.polarctrl.instance.InstanceState;
@@ -73,6 +74,11 @@ public final class InstanceCommand {
               paramLabel = "TARGET",
               description = "Restore from this directory or s3://BUCKET/PREFIX.")
           Optional<String> backups,
+      @Option(
+              names = "--trusted",
+              description =
+                  "Give it the configured users and the files of db, and none of a team's limits.")
+          boolean trusted,
       @Mixin RestoreOptions restore,
       @Mixin SpecOptions options) {
     if (from.isPresent() && backups.isPresent()) {
@@ -88,6 +94,9 @@ public final class InstanceCommand {
         throw new StartException("names that begin with branch- belong to `polarj branch create`");
       }
       admin.requireRecords();
+      if (trusted && !admin.records().initialLevel().atLeast(FormatLevel.V0_7)) {
+        throw new StartException("--trusted needs format level 0.7; run `polarj upgrade finalize`");
+      }
       if (admin.find(name).isPresent()) {
         throw new StartException(
             "instance " + name + " already exists; choose another name, or purge it");
@@ -98,10 +107,11 @@ public final class InstanceCommand {
             directory
                 + " exists, and a purge would delete it; move it away, or choose another name");
       }
+      InstanceSpec blank = BLANK.withTrust(trusted);
       if (from.isPresent()) {
-        announce(admin, cloneOf(admin, from.get(), name, options));
+        announce(admin, cloneOf(admin, from.get(), name, blank, options));
       } else {
-        InstanceSpec spec = options.applyTo(BLANK, admin);
+        InstanceSpec spec = options.applyTo(blank, admin);
         announce(
             admin,
             backups.isPresent()
@@ -116,13 +126,13 @@ public final class InstanceCommand {
   }
 
   private static InstanceRecord cloneOf(
-      InstanceAdmin admin, String from, String name, SpecOptions options) {
+      InstanceAdmin admin, String from, String name, InstanceSpec blank, SpecOptions options) {
     Instance parent =
         from.equals(ClusterIdentity.VOLUME)
             ? Instance.DEFAULT
             : Instance.of(admin.requireRegistered(from));
     InstanceSpec inherited =
-        BLANK.withSettings(
+        blank.withSettings(
             parent
                 .record()
                 .map(it -> InstanceSettings.passedOn(it.spec().settings()))
@@ -203,6 +213,9 @@ public final class InstanceCommand {
     }
     if (view.deletionProtected()) {
       notes.add("protected");
+    }
+    if (view.trusted()) {
+      notes.add("trusted");
     }
     view.settings().forEach((key, value) -> notes.add(key + "=" + value));
     return String.join("; ", notes);

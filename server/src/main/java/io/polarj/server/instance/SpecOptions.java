@@ -77,7 +77,8 @@ final class SpecOptions {
         old.firstPort(),
         Objects.requireNonNullElse(port, old.ownPort()),
         Objects.requireNonNullElse(protect, old.deletionProtected()),
-        values);
+        values,
+        old.trusted());
   }
 
   private List<String> namedHosts(int needed, Hosts all) {

@@ -125,11 +125,11 @@ final class SqlFront {
     }
   }
 
-  /** A cluster with nothing but branches keeps showing its hashes in the default instance. */
+  /** A cluster with only trusted instances keeps showing its hashes in the default instance. */
   private boolean sharesPasswords() {
     return !node.cluster().instance().isDefault()
         || !InstanceDirectory.list(node.dataDirectory()).stream()
-            .allMatch(InstanceDirectory::isBranch);
+            .allMatch(it -> it.readUnlessDamaged().filter(own -> own.spec().trusted()).isPresent());
   }
 
   SessionRegistry sessions() {

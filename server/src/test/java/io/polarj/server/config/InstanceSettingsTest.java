@@ -34,7 +34,8 @@ final class InstanceSettingsTest {
             "buffer.pool.size",
             "8M"));
     InstanceSpec spec =
-        new InstanceSpec(List.of(), 0, 0, 0, false, Map.of("buffer.pool.size", "2M"));
+        new InstanceSpec(
+            List.of(), 0, 0, 0, false, Map.of("buffer.pool.size", "2M"), name.equals("trusted"));
     return Settings.of(pool)
         .withHostSizes(new HostSizes(Map.of("process.heap", "2G")))
         .forInstance(InstanceRecord.of(name, 1, origin, spec));
@@ -55,9 +56,9 @@ final class InstanceSettingsTest {
   }
 
   @Test
-  void aBranchHasTheUsersAndTheColdStoreButNoSchedule() {
+  void aTrustedCloneHasTheUsersAndTheColdStoreButNoSchedule() {
     Settings settings =
-        of("branch-x", InstanceOrigin.cloneOf("db", 1, InstanceOrigin.DEFAULT_FAMILY));
+        of("trusted", InstanceOrigin.cloneOf("db", 1, InstanceOrigin.DEFAULT_FAMILY));
     assertThat(settings.users()).containsOnlyKeys("root", "app");
     assertThat(settings.get(BackupKeys.BACKUP_SCHEDULE)).isEmpty();
     assertThat(settings.listing()).contains("= /cold", "= /tmp").doesNotContain("= /backups");
