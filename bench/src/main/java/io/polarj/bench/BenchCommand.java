@@ -4,6 +4,7 @@ import io.polarj.bench.compare.CompareCommand;
 import io.polarj.bench.compare.CostCommand;
 import io.polarj.bench.jmh.JmhCommand;
 import io.polarj.bench.roundtrips.RoundTripsCommand;
+import io.polarj.bench.scale.LimitsCommand;
 import io.polarj.bench.scale.ScaleCommand;
 import io.polarj.bench.storage.FailoverCommand;
 import io.polarj.bench.storage.HopCommand;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
       JmhCommand.class,
       FailoverCommand.class,
       HopCommand.class,
+      LimitsCommand.class,
       RecoveryCommand.class,
       RestartCommand.class,
       RoundTripsCommand.class,

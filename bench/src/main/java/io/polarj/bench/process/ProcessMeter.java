@@ -28,6 +28,7 @@ public final class ProcessMeter {
   private final Path directory;
   private final Map<Path, Usage> threads = new HashMap<>();
   private final Usage origin;
+  private final Map<Path, Usage> threadOrigins;
 
   public ProcessMeter(long pid) throws IOException {
     this(Path.of("/proc", Long.toString(pid)));
@@ -36,6 +37,7 @@ public final class ProcessMeter {
   ProcessMeter(Path directory) throws IOException {
     this.directory = directory;
     origin = total();
+    threadOrigins = Map.copyOf(threads);
   }
 
   /** A PolarJ process's command or role, and the name of any other program. */
@@ -68,6 +70,16 @@ public final class ProcessMeter {
 
   public Usage usage() throws IOException {
     return total().minus(origin);
+  }
+
+  /** For each name, the most CPU time of any one thread, as of the last sample. */
+  public Map<String, Long> busiestThreads() {
+    Map<String, Long> busiest = new HashMap<>();
+    threads.forEach((task, now) ->
+        now.minus(threadOrigins.getOrDefault(task, Usage.NONE))
+            .cpuNanos()
+            .forEach((name, nanos) -> busiest.merge(name, nanos, Math::max)));
+    return busiest;
   }
 
   private Usage total() throws IOException {

@@ -107,6 +107,14 @@ final class ScaleCluster implements AutoCloseable {
   }
 
   Endpoint primary() {
+    return endpoint(port);
+  }
+
+  Endpoint replica() {
+    return endpoint(port + 1);
+  }
+
+  private static Endpoint endpoint(int port) {
     return new Endpoint(
         "jdbc:mariadb://127.0.0.1:%s/scale?socketTimeout=%s".formatted(port, WORK_LIMIT.toMillis()),
         "root",

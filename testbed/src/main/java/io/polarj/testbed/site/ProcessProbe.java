@@ -18,29 +18,42 @@ import java.util.stream.Stream;
 public record ProcessProbe(ProcessHandle process, Path scratch) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Pattern HISTOGRAM_ROW =
-      Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)");
+      Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)");
 
   /** Collects all garbage, and returns the bytes of the remaining objects by class. */
   public Map<String, Long> liveHeap() throws IOException, InterruptedException {
-    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-    String output =
-        run(
-            jcmd.toString(),
-            "-J-XX:TieredStopAtLevel=1",
-            Long.toString(process.pid()),
-            "GC.class_histogram");
-    Map<String, Long> bytes =
+    return histogram(2);
+  }
+
+  /** Likewise, the numbers of objects. */
+  public Map<String, Long> liveInstances() throws IOException, InterruptedException {
+    return histogram(1);
+  }
+
+  private Map<String, Long> histogram(int column) throws IOException, InterruptedException {
+    String output = jcmd("GC.class_histogram");
+    Map<String, Long> values =
         HISTOGRAM_ROW
             .matcher(output)
             .results()
-            .filter(row -> !row.group(2).contains("jdk.internal.vm.Filler"))
+            .filter(row -> !row.group(3).contains("jdk.internal.vm.Filler"))
             .collect(
                 Collectors.toMap(
-                    row -> row.group(2), row -> Long.parseLong(row.group(1)), Long::sum));
-    if (bytes.isEmpty()) {
+                    row -> row.group(3), row -> Long.parseLong(row.group(column)), Long::sum));
+    if (values.isEmpty()) {
       throw new IOException("jcmd returned no class histogram: " + output);
     }
-    return bytes;
+    return values;
+  }
+
+  /** Runs a diagnostic command in the JVM, and returns its output. */
+  public String jcmd(String... command) throws IOException, InterruptedException {
+    String program = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    return run(
+        Stream.concat(
+                Stream.of(program, "-J-XX:TieredStopAtLevel=1", Long.toString(process.pid())),
+                Stream.of(command))
+            .toArray(String[]::new));
   }
 
   public long residentBytes() throws IOException {
