@@ -50,8 +50,8 @@ import java.util.function.ObjIntConsumer;
  *   <li>Cursors never follow sibling links. They descend again with the leaf's fence key, and hold
  *       no latch in between.
  *   <li>A descent to a leaf loads an uncached leaf with no latch held, and then starts over.
- *   <li>Every split or merge is one redo group that is marked as a structure change. A replica
- *       applies it under the exclusive tree latch (R4).
+ *   <li>Every split or merge is one redo group that is marked as a structure change. On a replica,
+ *       a descent starts over if a page has changed before it has reached the next (R4).
  *   <li>A split allocates its pages before it changes the tree, so running out of space leaves the
  *       tree intact.
  * </ul>
@@ -113,20 +113,18 @@ public final class BTree implements IndexStore {
 
   @Override
   public byte[] getPrefix(byte[] key, int bytes) {
-    Mtr mtr = tree.mtrs().read();
-    try {
-      PageRef leaf = search.leaf(mtr, key, Latch.SHARED);
-      int slot = NodeSearch.find(leaf, key);
-      if (slot < 0) {
-        return null;
-      }
-      byte[] stored = NodeLayout.storedValue(leaf, slot);
-      return NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))
-          ? new OverflowChain(tree).readPrefix(mtr, stored, bytes)
-          : stored;
-    } finally {
-      mtr.commit();
-    }
+    return tree.mtrs()
+        .read(mtr -> {
+          PageRef leaf = search.leaf(mtr, key, Latch.SHARED);
+          int slot = NodeSearch.find(leaf, key);
+          if (slot < 0) {
+            return null;
+          }
+          byte[] stored = NodeLayout.storedValue(leaf, slot);
+          return NodeLayout.overflow(leaf, NodeLayout.record(leaf, slot))
+              ? new OverflowChain(tree).readPrefix(mtr, stored, bytes)
+              : stored;
+        });
   }
 
   /** A B+tree has no background work. */
@@ -155,12 +153,7 @@ public final class BTree implements IndexStore {
 
   @Override
   public <T> T withLeafId(byte[] key, LongFunction<T> action) {
-    Mtr mtr = tree.mtrs().read();
-    try {
-      return search.withLeafId(mtr, key, action);
-    } finally {
-      mtr.commit();
-    }
+    return tree.mtrs().read(mtr -> search.withLeafId(mtr, key, action));
   }
 
   @Override
@@ -203,19 +196,15 @@ public final class BTree implements IndexStore {
   public byte[] ceilingKey(byte[] from) {
     byte[] position = from;
     while (true) {
-      Mtr mtr = tree.mtrs().read();
-      try {
-        TreeSearch.Leaf leaf = search.leafFrom(mtr, position, Latch.SHARED, null);
-        int slot = NodeSearch.lowerBound(leaf.page(), position);
-        if (slot < NodeLayout.count(leaf.page())) {
-          return NodeLayout.key(leaf.page(), slot);
+      try (LatchedLeaf leaf = latchLeafFrom(position, null)) {
+        int slot = leaf.lowerBound(position);
+        if (slot < leaf.count()) {
+          return leaf.key(slot);
         }
-        if (leaf.high() == null) {
-          return null;
-        }
-        position = leaf.high();
-      } finally {
-        mtr.commit();
+        position = leaf.highFence();
+      }
+      if (position == null) {
+        return null;
       }
     }
   }

@@ -2,10 +2,14 @@ package io.polarj.engine.btree;
 
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.OutdatedPageException;
 import io.polarj.engine.mtr.PageRef;
 import java.util.function.Function;
 
-/** A page of a B+tree, latched in shared mode until it is closed. Not thread-safe. */
+/**
+ * A page of a B+tree, latched in shared mode until it is closed. On a replica, the read of a long
+ * value can throw {@link OutdatedPageException}. Not thread-safe.
+ */
 public final class LatchedLeaf implements IndexLeaf {
 
   private final TreeContext tree;
@@ -20,16 +24,24 @@ public final class LatchedLeaf implements IndexLeaf {
 
   /** Returns null if {@code search} finds no leaf. */
   static LatchedLeaf open(TreeContext tree, Function<Mtr, TreeSearch.Leaf> search) {
-    Mtr mtr = tree.mtrs().read();
-    TreeSearch.Leaf leaf = null;
-    try {
-      leaf = search.apply(mtr);
-      return leaf == null ? null : new LatchedLeaf(tree, mtr, leaf);
-    } finally {
-      if (leaf == null) {
-        mtr.commit();
+    while (true) {
+      Mtr mtr = tree.mtrs().read();
+      TreeSearch.Leaf leaf = null;
+      try {
+        leaf = search.apply(mtr);
+        return leaf == null ? null : new LatchedLeaf(tree, mtr, leaf);
+      } catch (OutdatedPageException _) {
+        Thread.onSpinWait();
+      } finally {
+        if (leaf == null) {
+          mtr.commit();
+        }
       }
     }
+  }
+
+  public PageRef page() {
+    return leaf.page();
   }
 
   TreeSearch.Leaf fenced() {

@@ -6,7 +6,6 @@ import io.polarj.engine.btree.TreeSearch.Leaf;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.mtr.Latch;
-import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageId;
 import java.nio.ByteBuffer;
@@ -51,28 +50,27 @@ public record LeafFilter(
 
   /** Filters the first leaf of a range that has both bounds. */
   byte @Nullable [] apply(TreeContext tree, TreeSearch search, KeyBounds range, ScanAhead ahead) {
-    Mtr mtr = tree.mtrs().read();
-    try {
-      Leaf leaf = search.leafFrom(mtr, range.low(), Latch.SHARED, ahead.prefetch);
-      PageRef page = leaf.page();
-      boolean last = leaf.high() == null || Arrays.compareUnsigned(leaf.high(), range.high()) >= 0;
-      int end = last ? NodeSearch.lowerBound(page, range.high()) : NodeLayout.count(page);
-      for (int slot = NodeSearch.lowerBound(page, range.low()); slot < end; slot++) {
-        int record = NodeLayout.record(page, slot);
-        if (NodeLayout.keyLength(page, record) < offset + Long.BYTES * words.length) {
-          throw new EngineException.Corruption(
-              "page " + PageId.toString(page.pageId()) + ": slot " + slot + " has a short key");
-        }
-        for (int i = 0; i < words.length; i++) {
-          words[i] = page.getLong(record + RECORD_HEADER + offset + Long.BYTES * i);
-        }
-        if (test.getAsBoolean()) {
-          selected.accept(NodeLayout.key(page, slot), NodeLayout.storedValue(page, slot));
-        }
-      }
-      return last ? null : leaf.high();
-    } finally {
-      mtr.commit();
-    }
+    return tree.mtrs()
+        .read(mtr -> {
+          Leaf leaf = search.leafFrom(mtr, range.low(), Latch.SHARED, ahead.prefetch);
+          PageRef page = leaf.page();
+          boolean last =
+              leaf.high() == null || Arrays.compareUnsigned(leaf.high(), range.high()) >= 0;
+          int end = last ? NodeSearch.lowerBound(page, range.high()) : NodeLayout.count(page);
+          for (int slot = NodeSearch.lowerBound(page, range.low()); slot < end; slot++) {
+            int record = NodeLayout.record(page, slot);
+            if (NodeLayout.keyLength(page, record) < offset + Long.BYTES * words.length) {
+              throw new EngineException.Corruption(
+                  "page " + PageId.toString(page.pageId()) + ": slot " + slot + " has a short key");
+            }
+            for (int i = 0; i < words.length; i++) {
+              words[i] = page.getLong(record + RECORD_HEADER + offset + Long.BYTES * i);
+            }
+            if (test.getAsBoolean()) {
+              selected.accept(NodeLayout.key(page, slot), NodeLayout.storedValue(page, slot));
+            }
+          }
+          return last ? null : leaf.high();
+        });
   }
 }

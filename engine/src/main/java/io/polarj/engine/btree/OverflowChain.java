@@ -94,7 +94,7 @@ final class OverflowChain {
 
   /**
    * Writes a new first page for a value with the {@link #sameTail}, and returns the new reference.
-   * The caller frees the old page in a later mtr: a replica's reader may still be about to load it.
+   * The caller frees the old page in a later mtr, which replicas before release 0.7 need.
    */
   byte[] replaceHead(Mtr mtr, byte[] reference, byte[] value) {
     PageRef old = mtr.fix(tree.page(first(reference)), Latch.SHARED);

@@ -3,6 +3,7 @@ package io.polarj.engine.btree;
 import io.polarj.engine.btree.TreeSearch.Leaf;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.OutdatedPageException;
 import io.polarj.engine.mtr.PageRef;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,6 +64,8 @@ final class TreeBatch {
           }
           next++;
         } while (nextIsIn(leaf.fenced()));
+      } catch (OutdatedPageException _) {
+        Thread.onSpinWait(); // The next descent is for the same key.
       }
     }
   }

@@ -107,13 +107,11 @@ public final class TreeCursor implements IndexCursor {
           int last = Math.min(child + PART_LEAVES, NodeLayout.count(parent) - 1);
           separator[0] = last > child ? NodeLayout.key(parent, last) : null;
         };
-    Mtr mtr = tree.mtrs().read();
-    try {
-      Leaf leaf = search.leafFrom(mtr, from, Latch.SHARED, readSeparator);
-      return separator[0] != null ? separator[0] : leaf.high();
-    } finally {
-      mtr.commit();
-    }
+    return tree.mtrs()
+        .read(mtr -> {
+          Leaf leaf = search.leafFrom(mtr, from, Latch.SHARED, readSeparator);
+          return separator[0] != null ? separator[0] : leaf.high();
+        });
   }
 
   @Override
@@ -145,16 +143,15 @@ public final class TreeCursor implements IndexCursor {
   }
 
   private void copyLeaf() {
-    Mtr mtr = tree.mtrs().read();
-    try {
-      if (reverse) {
-        copyDown(mtr, search.leafBelow(mtr, position, ahead.prefetch));
-      } else {
-        copyUp(mtr, search.leafFrom(mtr, position, Latch.SHARED, ahead.prefetch));
-      }
-    } finally {
-      mtr.commit();
-    }
+    tree.mtrs()
+        .read(mtr -> {
+          if (reverse) {
+            copyDown(mtr, search.leafBelow(mtr, position, ahead.prefetch));
+          } else {
+            copyUp(mtr, search.leafFrom(mtr, position, Latch.SHARED, ahead.prefetch));
+          }
+          return null;
+        });
   }
 
   private void copyUp(Mtr mtr, Leaf leaf) {

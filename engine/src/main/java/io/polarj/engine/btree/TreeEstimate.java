@@ -1,7 +1,6 @@
 package io.polarj.engine.btree;
 
 import io.polarj.engine.mtr.Latch;
-import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +26,10 @@ final class TreeEstimate {
     List<Dive> right;
     long stamp = tree.latch().readLock();
     try {
-      left = dive(low, false);
-      right = dive(high, true);
+      do {
+        left = dive(low, false);
+        right = dive(high, true);
+      } while (left.size() != right.size()); // A replica's latch does not fix the height.
     } finally {
       tree.latch().unlockRead(stamp);
     }
@@ -65,32 +66,31 @@ final class TreeEstimate {
   }
 
   private List<Dive> dive(byte[] key, boolean toEnd) {
-    List<Dive> dives = new ArrayList<>();
-    Mtr mtr = tree.mtrs().read();
-    try {
-      PageRef node = mtr.fix(tree.root(), Latch.SHARED);
-      int level = NodeLayout.level(node);
-      search.check(node, level);
-      while (true) {
-        int count = NodeLayout.count(node);
-        int slot;
-        if (key == null) {
-          slot = toEnd ? count - (level == 0 ? 0 : 1) : 0;
-        } else {
-          slot = level == 0 ? NodeSearch.lowerBound(node, key) : NodeSearch.childSlot(node, key);
-        }
-        dives.add(new Dive(node.pageId(), slot, count));
-        if (level == 0) {
-          return dives;
-        }
-        PageRef child = mtr.fix(tree.page(NodeLayout.child(node, slot)), Latch.SHARED);
-        mtr.release(node);
-        node = child;
-        level--;
-        search.check(node, level);
-      }
-    } finally {
-      mtr.commit();
-    }
+    return tree.mtrs()
+        .read(mtr -> {
+          List<Dive> dives = new ArrayList<>();
+          PageRef node = mtr.fix(tree.root(), Latch.SHARED);
+          int level = NodeLayout.level(node);
+          search.check(node, level);
+          while (true) {
+            int count = NodeLayout.count(node);
+            int slot;
+            if (key == null) {
+              slot = toEnd ? count - (level == 0 ? 0 : 1) : 0;
+            } else {
+              slot =
+                  level == 0 ? NodeSearch.lowerBound(node, key) : NodeSearch.childSlot(node, key);
+            }
+            dives.add(new Dive(node.pageId(), slot, count));
+            if (level == 0) {
+              return dives;
+            }
+            PageRef child = mtr.fix(tree.page(NodeLayout.child(node, slot)), Latch.SHARED);
+            mtr.release(node);
+            node = child;
+            level--;
+            search.check(node, level);
+          }
+        });
   }
 }

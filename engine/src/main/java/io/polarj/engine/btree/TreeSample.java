@@ -5,6 +5,7 @@ import io.polarj.engine.mtr.Mtr;
 import io.polarj.engine.mtr.PageRef;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads evenly spaced leaves of a tree. Each page divides its budget of leaves among its children,
@@ -29,20 +30,19 @@ public final class TreeSample {
   List<Leaf> leaves(int budget) {
     List<Leaf> leaves = new ArrayList<>();
     for (int ordinal = 0; ordinal < budget; ordinal++) {
-      Mtr mtr = tree.mtrs().read();
+      int next = ordinal;
       long stamp = tree.latch().readLock();
       try {
-        descend(mtr, ordinal, budget, leaves);
+        tree.mtrs().read(mtr -> descend(mtr, next, budget)).ifPresent(leaves::add);
       } finally {
         tree.latch().unlockRead(stamp);
-        mtr.commit();
       }
     }
     return leaves;
   }
 
-  /** Adds the leaf with this ordinal in the budget, unless that part of the budget is unused. */
-  private void descend(Mtr mtr, int ordinal, int budget, List<Leaf> leaves) {
+  /** The leaf with this ordinal in the budget, unless that part of the budget is unused. */
+  private Optional<Leaf> descend(Mtr mtr, int ordinal, int budget) {
     PageRef node = mtr.fix(tree.root(), Latch.SHARED);
     int level = NodeLayout.level(node);
     search.check(node, level);
@@ -61,16 +61,14 @@ public final class TreeSample {
         ordinal = 0;
       }
       if (slot >= children) {
-        return;
+        return Optional.empty();
       }
       PageRef child = mtr.fix(tree.page(NodeLayout.child(node, slot)), Latch.SHARED);
       mtr.release(node);
       node = child;
       search.check(node, --level);
     }
-    if (ordinal == 0) {
-      leaves.add(new Leaf(weight, entries(node)));
-    }
+    return ordinal == 0 ? Optional.of(new Leaf(weight, entries(node))) : Optional.empty();
   }
 
   private static List<Entry> entries(PageRef leaf) {

@@ -54,7 +54,7 @@ final class TreeSearch {
 
   /**
    * An uncached leaf is loaded with no latch held, and the descent is repeated. Otherwise a split
-   * under the same parent, or a replica's applier, would wait for the read.
+   * under the same parent would wait for the read.
    */
   private Leaf descend(Mtr mtr, byte[] key, Goal goal, Latch latch, LeafPrefetch ahead) {
     for (boolean first = true; ; first = false) {

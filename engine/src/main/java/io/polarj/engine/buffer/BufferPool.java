@@ -10,7 +10,6 @@ import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageOps;
 import io.polarj.engine.page.PageSectors;
 import io.polarj.engine.page.PageType;
-import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.Invariant;
 import io.polarj.platform.loop.ThreadLoop;
 import io.polarj.platform.memory.IoArena;
@@ -55,8 +54,8 @@ import java.util.stream.LongStream;
  * <ul>
  *   <li>A page has at most one frame in the page table. Of several threads that miss, one loads the
  *       page and the others wait for its latch.
- *   <li>A frame is in the page table before its read begins. A replica's applier therefore either
- *       finds the frame or has already added the change to the pending redo that the load applies.
+ *   <li>A frame is in the page table before its read begins. A replica's sweep therefore either
+ *       finds the frame, or covers only redo that the load applies or that storage has.
  *   <li>A frame is latched only while it is fixed, and reused only when it is unfixed and clean.
  *       Dropping a tablespace discards its unfixed pages even if they are dirty.
  *   <li>A frame's memory changes only while it is unfixed, when the pool shrinks.
@@ -451,13 +450,6 @@ public final class BufferPool implements AutoCloseable {
   public void dirtied(Frame frame, long startLsn, int sectors) {
     frame.changedSectors |= sectors;
     flushList.dirtied(frame, startLsn);
-  }
-
-  /** Applies a group's operations to an exclusively latched page, unless it has them already. */
-  public void applyTo(Frame frame, RedoGroup group, int offset, int length) {
-    if (frame.loadError == null && group.endLsn() > PageBytes.lsn(frame.memory)) {
-      PageOps.apply(frame.memory, group.bytes(), offset, length, group.endLsn());
-    }
   }
 
   /** Returns null if another thread is loading the page. */

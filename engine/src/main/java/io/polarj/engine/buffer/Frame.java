@@ -42,6 +42,9 @@ public final class Frame {
   /** Whether the thread that holds the latch is reading the page. */
   volatile boolean loading;
 
+  /** On a replica, the page has its changes up to this LSN. See {@link CachedPageReplay}. */
+  volatile long replayedLsn;
+
   /** Why the page is unusable, or null. Set under the exclusive latch. */
   volatile RuntimeException loadError;
 
@@ -76,7 +79,7 @@ public final class Frame {
     this.readOnly = memory.asReadOnly();
   }
 
-  /** The page's bytes. Only mini-transactions and the applier may write them. */
+  /** The page's bytes. Only mini-transactions and the replay of redo may write them. */
   public MemorySegment memory() {
     return memory;
   }

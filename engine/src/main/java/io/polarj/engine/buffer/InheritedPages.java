@@ -17,6 +17,7 @@ public final class InheritedPages implements AutoCloseable {
   private static final int SHRINK_STEP_FRAMES = 256;
 
   private final BufferPool source;
+  private final CachedPageReplay replay;
   private final int sourceFrames;
   private final long appliedLsn;
   private final Runnable release;
@@ -24,7 +25,9 @@ public final class InheritedPages implements AutoCloseable {
   private volatile boolean closed;
 
   /** {@code source} must stay open until {@code release} is called. */
-  public InheritedPages(BufferPool source, long appliedLsn, Runnable release) {
+  public InheritedPages(
+      BufferPool source, CachedPageReplay replay, long appliedLsn, Runnable release) {
+    this.replay = replay;
     this.appliedLsn = appliedLsn;
     this.source = source;
     this.release = release;
@@ -32,7 +35,7 @@ public final class InheritedPages implements AutoCloseable {
   }
 
   public static InheritedPages none() {
-    return new InheritedPages(null, 0, () -> {});
+    return new InheritedPages(null, null, 0, () -> {});
   }
 
   /** The part of a replica's pool that remains for its readers while its node is the primary. */
@@ -45,7 +48,7 @@ public final class InheritedPages implements AutoCloseable {
     return (double) Math.max(primaryPoolBytes, replicaPoolBytes) + keptBytes(replicaPoolBytes);
   }
 
-  /** Every page has all changes up to this LSN. */
+  /** Every copy has all changes up to this LSN. */
   public long appliedLsn() {
     return appliedLsn;
   }
@@ -98,18 +101,21 @@ public final class InheritedPages implements AutoCloseable {
     }
     try {
       // Waiting for the replica's read from storage would hold up all other loads.
-      return !frame.loading && copyLoaded(frame, target);
+      return !frame.loading && copyLoaded(frame, pageId, target);
     } finally {
       frame.unfix();
     }
   }
 
-  private boolean copyLoaded(Frame frame, MemorySegment target) {
+  private boolean copyLoaded(Frame frame, long pageId, MemorySegment target) {
     long stamp = frame.latch.readLock();
     try {
-      target.copyFrom(frame.memory);
+      if (frame.loadError != null) {
+        return false;
+      }
+      replay.copy(frame, pageId, target);
       source.lru().makeCold(frame);
-      return frame.loadError == null;
+      return true;
     } finally {
       frame.latch.unlockRead(stamp);
     }

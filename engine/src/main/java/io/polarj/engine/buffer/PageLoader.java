@@ -58,6 +58,7 @@ final class PageLoader {
    */
   Load begin(Frame frame, long pageId) {
     boolean inheritable = inherited.take(pageId);
+    frame.replayedLsn = pending.endLsn();
     PendingRedo.Changes changes = pending.of(pageId);
     if (inheritable && inherited.copy(pageId, frame.memory)) {
       copies.increment();

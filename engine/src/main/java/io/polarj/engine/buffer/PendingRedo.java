@@ -1,24 +1,25 @@
 package io.polarj.engine.buffer;
 
 import io.polarj.engine.page.PageSet;
+import io.polarj.engine.redo.GroupSections;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.spill.SpillSpace;
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Redo that the stored pages may lack: the log that recovery has scanned, or the changes that a
  * replica's primary has not flushed. A page receives its changes when it is loaded.
  *
  * <p>The redo lies outside the heap in {@link RedoSegment}s, which spill to temporary files beyond
- * a memory limit. The heap holds one bit per page. Thread-safe.
+ * a memory limit. The heap holds one bit per page, and a filter per segment. Thread-safe; a search
+ * through the segments takes no lock.
  */
 public final class PendingRedo implements AutoCloseable {
   /** A segment that a reader has pinned, and a link or offset in it as of that moment. */
@@ -32,12 +33,23 @@ public final class PendingRedo implements AutoCloseable {
     private final long pageId;
     private final List<Pin> chains;
     private final long floorLsn;
+    private final long endLsn;
     private long initLsn;
 
-    private Changes(long pageId, List<Pin> chains, long floorLsn) {
+    private Changes(long pageId, List<Pin> chains, long floorLsn, long endLsn) {
       this.pageId = pageId;
       this.chains = chains;
       this.floorLsn = floorLsn;
+      this.endLsn = endLsn;
+    }
+
+    boolean isEmpty() {
+      return chains.isEmpty();
+    }
+
+    /** The end of the redo that was searched. */
+    long endLsn() {
+      return endLsn;
     }
 
     /**
@@ -78,7 +90,12 @@ public final class PendingRedo implements AutoCloseable {
   }
 
   private final SegmentMemory memory;
-  private final Deque<RedoSegment> segments = new ArrayDeque<>();
+
+  /** In LSN order. Replaced under the monitor. */
+  private volatile List<RedoSegment> segments = List.of();
+
+  /** Searches ignore a group until this has passed it. */
+  private volatile long endLsn;
 
   /** A superset of the pages with changes. Recovery removes each page once it is loaded. */
   private final PageSet pages = new PageSet();
@@ -93,33 +110,36 @@ public final class PendingRedo implements AutoCloseable {
   }
 
   /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
-  public synchronized void add(RedoGroup group) {
+  public synchronized void add(RedoGroup group, GroupSections sections) {
     if (segments.isEmpty() || !segments.getLast().accepts(group)) {
-      segments.add(new RedoSegment(memory, group.startLsn()));
+      append(new RedoSegment(memory, group.startLsn()));
     }
     RedoSegment segment = segments.getLast();
     int start = segment.append(group.bytes());
-    group.visit(
-        new RedoGroup.Visitor() {
-          @Override
-          public void page(long pageId, byte[] bytes, int offset, int length) {
-            segment.link(pageId, start + offset);
-            pages.add(pageId);
-          }
-
-          @Override
-          public void logical(int type, byte[] payload) {
-            // Only pages are indexed.
-          }
-
-          @Override
-          public void structureChange(long indexId) {
-            // Only pages are indexed.
-          }
-        });
+    for (int i = 0; i < sections.pages(); i++) {
+      long pageId = sections.pageId(i);
+      segment.link(pageId, start + sections.offset(i));
+      pages.add(pageId);
+    }
     if (empty && pages.size() > 0) {
       empty = false;
     }
+    endLsn = group.endLsn();
+  }
+
+  public void add(RedoGroup group) {
+    GroupSections sections = new GroupSections();
+    sections.parse(group);
+    add(group, sections);
+  }
+
+  private synchronized void append(RedoSegment segment) {
+    segments = Stream.concat(segments.stream(), Stream.of(segment)).toList();
+  }
+
+  /** The end of the newest group, or 0. */
+  long endLsn() {
+    return endLsn;
   }
 
   /** Whether the page has changes. */
@@ -134,19 +154,45 @@ public final class PendingRedo implements AutoCloseable {
     if (empty) {
       return null;
     }
-    List<Pin> chains = new ArrayList<>();
+    long floor;
     synchronized (this) {
       if (!pages.contains(pageId)) {
         return null;
       }
-      for (RedoSegment segment : segments) {
-        int link = segment.newestLink(pageId);
-        if (link != 0) {
-          chains.add(pin(segment, link));
+      floor = floorLsn;
+    }
+    return above(pageId, floor);
+  }
+
+  /** The page's changes that end above the LSN, which the caller must close. */
+  Changes above(long pageId, long lsn) {
+    long end = endLsn; // Read first: the list then has every segment up to it.
+    List<RedoSegment> all = segments;
+    List<Pin> chains = new ArrayList<>();
+    for (int i = all.size() - 1; i >= 0; i--) {
+      RedoSegment segment = all.get(i);
+      if (segment.mayChange(pageId) && segment.tryRetain()) {
+        int link = segment.newestLink(pageId, lsn, end);
+        if (link == 0) {
+          segment.release();
+        } else {
+          chains.add(new Pin(segment, link));
         }
       }
-      return new Changes(pageId, chains, floorLsn);
+      if (segment.startLsn() <= lsn) {
+        break;
+      }
     }
+    return new Changes(pageId, chains.reversed(), lsn, end);
+  }
+
+  /** Seals and retains the segments that end in the range. The caller releases them. */
+  synchronized List<RedoSegment> pinSealed(long aboveLsn, long upToLsn) {
+    List<RedoSegment> inRange =
+        segments.stream().filter(it -> it.endLsn() > aboveLsn && it.endLsn() <= upToLsn).toList();
+    inRange.forEach(RedoSegment::seal);
+    inRange.forEach(RedoSegment::retain);
+    return inRange;
   }
 
   /** Passes the groups from the LSN on to the action, in order. */
@@ -170,7 +216,7 @@ public final class PendingRedo implements AutoCloseable {
         if (segment.startLsn() <= reached && reached < segment.endLsn()) {
           segment.seal();
           segment.retain();
-          segments.add(segment);
+          append(segment);
           reached = segment.endLsn();
         }
       }
@@ -179,6 +225,7 @@ public final class PendingRedo implements AutoCloseable {
       }
     }
     floorLsn = fromLsn;
+    endLsn = reached;
     empty = pages.size() == 0;
     return reached;
   }
@@ -235,9 +282,9 @@ public final class PendingRedo implements AutoCloseable {
 
   /** Drops the segments that end at or below the LSN: storage has their changes. */
   public synchronized void dropBelow(long lsn) {
-    while (!segments.isEmpty() && segments.getFirst().endLsn() <= lsn) {
-      segments.removeFirst().release();
-    }
+    List<RedoSegment> dropped = segments.stream().takeWhile(it -> it.endLsn() <= lsn).toList();
+    segments = List.copyOf(segments.subList(dropped.size(), segments.size()));
+    dropped.forEach(RedoSegment::release);
     if (segments.isEmpty()) {
       pages.clear();
       empty = true;

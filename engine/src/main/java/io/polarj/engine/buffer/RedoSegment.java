@@ -9,6 +9,7 @@ import io.polarj.engine.page.PageOps;
 import io.polarj.engine.redo.RedoFormat;
 import io.polarj.engine.redo.RedoGroup;
 import java.lang.foreign.MemorySegment;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -24,8 +25,8 @@ import java.util.stream.IntStream;
  * A link is {u32 previous link of the bucket, u32 offset of the page operations, u32 end of their
  * group}. A bucket holds its newest link, and 0 ends a chain.
  *
- * <p>{@link PendingRedo}'s monitor guards the fields and the buckets. Groups and links never
- * change, so a thread that has pinned the segment reads them without a lock.
+ * <p>{@link PendingRedo}'s monitor guards all changes. Groups and links never change, and a bucket
+ * is set after its link, so a thread that has pinned the segment reads them without a lock.
  */
 final class RedoSegment {
   /** Holds the largest group together with its links. */
@@ -33,6 +34,7 @@ final class RedoSegment {
 
   private static final int BUCKET_BITS = 15;
   private static final int BUCKETS = BYTES - (Integer.BYTES << BUCKET_BITS);
+  private static final int FILTER_WORD_BITS = 11;
   private static final int LINK_BYTES = 12;
   private static final int LINK_OPERATIONS = 4;
   private static final int LINK_GROUP_END = 8;
@@ -46,6 +48,11 @@ final class RedoSegment {
   private final SegmentMemory.Block block;
   private final MemorySegment memory;
   private final long startPosition;
+  private final long startLsn;
+
+  /** A Bloom filter of the page ids. It is on the heap, so a search needs no pin to skip. */
+  private final long[] filter = new long[1 << FILTER_WORD_BITS];
+
   private int groupsEnd;
   private int linksStart = BUCKETS;
   private boolean sealed;
@@ -58,11 +65,17 @@ final class RedoSegment {
     this.block = owner.acquire();
     this.memory = block.memory();
     this.startPosition = RedoFormat.position(startLsn);
+    this.startLsn = lsnAt(0);
     memory.asSlice(BUCKETS).fill((byte) 0);
   }
 
   void retain() {
     references.incrementAndGet();
+  }
+
+  /** Returns false if the segment has been dropped. */
+  boolean tryRetain() {
+    return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
   }
 
   void release() {
@@ -72,7 +85,7 @@ final class RedoSegment {
   }
 
   long startLsn() {
-    return lsnAt(0);
+    return startLsn;
   }
 
   long endLsn() {
@@ -111,19 +124,45 @@ final class RedoSegment {
   /** Indexes the operations at that offset, which belong to the last group. */
   void link(long pageId, int operations) {
     linksStart -= LINK_BYTES;
-    memory.set(INT, linksStart, newestLink(pageId));
+    memory.set(INT, linksStart, memory.get(INT, bucket(pageId)));
     memory.set(INT, linksStart + LINK_OPERATIONS, operations);
     memory.set(INT, linksStart + LINK_GROUP_END, groupsEnd);
+    VarHandle.releaseFence();
     memory.set(INT, bucket(pageId), linksStart);
+    filter[filterWord(pageId)] |= filterBits(pageId);
   }
 
-  /** The head of the chain that has the page's changes, if there are any. */
-  int newestLink(long pageId) {
-    return memory.get(INT, bucket(pageId));
+  /** False only if the page has no change here. */
+  boolean mayChange(long pageId) {
+    return (filter[filterWord(pageId)] & filterBits(pageId)) == filterBits(pageId);
+  }
+
+  /** The link of the page's newest change in a range of end LSNs, or 0. */
+  int newestLink(long pageId, long aboveLsn, long upToLsn) {
+    int head = memory.get(INT, bucket(pageId));
+    VarHandle.acquireFence();
+    for (int link = head; isAbove(link, aboveLsn); link = memory.get(INT, link)) {
+      if (isOf(pageId, link) && endLsn(link) <= upToLsn) {
+        return link;
+      }
+    }
+    return 0;
+  }
+
+  private static long hash(long pageId) {
+    return pageId * 0x9E3779B97F4A7C15L;
   }
 
   private static int bucket(long pageId) {
-    return BUCKETS + Integer.BYTES * (int) ((pageId * 0x9E3779B97F4A7C15L) >>> (64 - BUCKET_BITS));
+    return BUCKETS + Integer.BYTES * (int) (hash(pageId) >>> (64 - BUCKET_BITS));
+  }
+
+  private static int filterWord(long pageId) {
+    return (int) (hash(pageId) >>> (64 - FILTER_WORD_BITS));
+  }
+
+  private static long filterBits(long pageId) {
+    return 1L << (hash(pageId) >>> 47) | 1L << (hash(pageId) >>> 41);
   }
 
   /** Whether the chain has a change of the page that ends above the floor. */

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.LongAdder;
  * edits, so the cached leaves must stay exactly as the primary has them. A reader of a leaf with
  * buffered changes gets a shadow page instead.
  *
- * <p>The reader's latch on the leaf keeps the applier from applying the leaf's merge, and thus from
- * the removal of its changes, which comes later in the log. Thread-safe.
+ * <p>A leaf's merge precedes the removal of its changes in the log. The changes are therefore
+ * complete if the leaf is still current after they have been read. Thread-safe.
  */
 public final class ReplicaChangeBuffer {
   private final ReplicaKernel kernel;

@@ -23,6 +23,11 @@ public final class EngineBounds {
     components.hooks.flushBound = bound;
   }
 
+  /** Slows the writers down as the log's end approaches that distance from the LSN (R9). */
+  public void paceWriters(LongSupplier pacedLsn, long maxLagBytes) {
+    components.kernel.throttle().followReplicas(pacedLsn, maxLagBytes);
+  }
+
   /** Sets an LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */
   public void purgeHorizon(LongSupplier bound) {
     components.purge.remoteBound(bound);

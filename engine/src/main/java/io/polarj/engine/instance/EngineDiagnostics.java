@@ -1,6 +1,7 @@
 package io.polarj.engine.instance;
 
 import io.polarj.engine.api.EngineStatus;
+import io.polarj.engine.api.WriteDelay;
 import io.polarj.engine.changebuffer.ChangeBuffer;
 import io.polarj.engine.check.EngineCheck;
 import io.polarj.engine.kernel.Kernel;
@@ -52,6 +53,9 @@ public final class EngineDiagnostics {
     counters.put("Innodb_log_writes", kernel.log().writes());
     counters.put("Handler_commit", transactions.commits());
     counters.put("Handler_rollback", transactions.rollbacks());
+    for (WriteDelay cause : WriteDelay.values()) {
+      counters.put(cause.counter(), kernel.throttle().delays(cause) ? 1L : 0L);
+    }
     Map<String, String> errors = new TreeMap<>(kernel.threads().errors());
     errors.putAll(components.lsm.errors());
     counters.put("Polarj_failing_background_threads", (long) errors.size());

@@ -175,6 +175,7 @@ final class PrimaryComponents {
     transactions.rowChanges(history);
     purge = new Purge(transactions, history, kernel.threads());
     flashback = new PrimaryWindow(kernel, transactions, dictionary, catalog, clock);
+    kernel.throttle().followPurge(undo.purgeLag()::bytes);
     purge.window(flashback::oldestView);
     lsmSizes = LsmSizes.forBufferPool(config.bufferPoolBytes());
     lsm = new LsmMaintenance(kernel, new PrimaryLsmHost(purge, maintenance.freeQueue), lsmSizes);

@@ -308,10 +308,13 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
         .or(reserve::refusal);
   }
 
-  /** Begins a mini-transaction that may change pages. Waits briefly if the checkpoint lags. */
+  /**
+   * Begins a mini-transaction that may change pages. Waits briefly if the checkpoint or the
+   * replicas lag.
+   */
   @Override
   public Mtr begin() {
-    throttle.awaitCheckpoint();
+    throttle.awaitCheckpointAndReplicas();
     return innerMtr();
   }
 

@@ -1,6 +1,7 @@
 package io.polarj.engine.kernel;
 
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.CachedPageReplay;
 import io.polarj.engine.buffer.InheritedPages;
 import io.polarj.engine.buffer.PageSource;
 import io.polarj.engine.buffer.PageVersions;
@@ -46,6 +47,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
   private final PendingRedo pending;
   private final AppliedRedo applied;
   private final BufferPool pool;
+  private final CachedPageReplay replay;
   private final TreeLatches treeLatches = new TreeLatches();
   private final PageHooks hooks = new PageHooks();
   private final PageVersions versions;
@@ -90,10 +92,11 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
     int frames = BufferPool.framesFor(settings.bufferPoolBytes());
     versions = new PageVersions(checkpoint.lsn(), this::appliedLsn);
     pool = new BufferPool(frames, pages, versions, pending, 0);
+    replay = new CachedPageReplay(pool, pending, checkpoint.lsn());
     timelines = checkpoint.timelines();
     applier =
         new GroupApplier(
-            pool,
+            replay,
             applied,
             treeLatches,
             hooks.watches(),
@@ -172,6 +175,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
       applier.apply(group);
       appliedLsn = group.endLsn();
     }
+    replay.wakeIfDue();
     return appliedLsn;
   }
 
@@ -233,14 +237,14 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
    */
   public void release(long checkpointLsn) {
     refresh();
-    long lsn = Math.min(checkpointLsn, appliedLsn);
+    long lsn = replay.sweep(Math.min(checkpointLsn, appliedLsn));
     versions.raiseFloor(lsn);
     applied.dropBelow(lsn);
   }
 
   /** Lends pages and redo to a primary. The replica must stay open until {@code release} runs. */
   public WarmStart warmStart(Runnable release) {
-    return new WarmStart(applied, new InheritedPages(pool, appliedLsn, release));
+    return new WarmStart(applied, new InheritedPages(pool, replay, appliedLsn, release));
   }
 
   /** An upper bound on the number of pages that have pending redo. */
@@ -264,7 +268,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
 
   @Override
   public Mtr read() {
-    return new PageMtr(pool, null, null, hooks);
+    return new PageMtr(pool, replay, hooks);
   }
 
   public TreeLatches treeLatches() {
@@ -283,6 +287,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
   /** No page may be fixed any more. */
   @Override
   public void close() {
+    replay.close();
     pool.stopReadAhead();
     try {
       reader.close();

@@ -112,7 +112,7 @@ public final class Spaces {
   /** Sets the content of a page, apart from its LSN, for a database that is being imported. */
   public void importPage(long pageId, byte[] image) {
     tablespaces.of(PageId.space(pageId)).ensurePages(PageId.pageNo(pageId) + 1);
-    throttle.awaitCheckpoint();
+    throttle.awaitCheckpointAndReplicas();
     int end = image.length;
     while (end > PageLayout.BODY && image[end - 1] == 0) {
       end--;
@@ -128,7 +128,7 @@ public final class Spaces {
 
   /** Frees a page that is neither in use nor on the free list. */
   public void reclaim(long pageId) {
-    throttle.awaitCheckpoint();
+    throttle.awaitCheckpointAndReplicas();
     allocator.reclaim(pageId);
   }
 

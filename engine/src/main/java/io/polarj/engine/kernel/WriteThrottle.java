@@ -1,5 +1,6 @@
 package io.polarj.engine.kernel;
 
+import io.polarj.engine.api.WriteDelay;
 import io.polarj.engine.background.Backpressure;
 import io.polarj.engine.buffer.BufferPool;
 import io.polarj.engine.buffer.Flusher;
@@ -13,15 +14,30 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Delays writers while the checkpoint lags or storage is out of space. When space runs out, new
- * work stops first, and rollbacks and other work in progress stop next. The remaining redo and
- * buffer pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is bounded. Thread-safe.
+ * Delays writers while the checkpoint, purge or the replicas lag, or storage is out of space. When
+ * space runs out, new work stops first, and rollbacks and other work in progress stop next. The
+ * remaining redo and buffer pool serve commits, checkpoints, DROP and TRUNCATE. Every wait is
+ * bounded. Thread-safe.
  */
 public final class WriteThrottle {
   private static final long SPACE_WAIT_NANOS = 5_000_000_000L;
+  private static final long RECHECK_NANOS = 1_000_000L;
+
+  /** Several batches of purge must fit below the lag at which writers begin to pause. */
+  private static final long MIN_PURGE_LAG_BYTES = 32 << 20;
+
+  /** A lag in bytes, and the one at which writers stop. */
+  private record Lag(LongSupplier bytes, long limit) {
+    static final Lag NONE = new Lag(() -> 0, Long.MAX_VALUE);
+
+    long pauseNanos() {
+      return Backpressure.pauseNanos(bytes.getAsLong(), limit);
+    }
+  }
 
   private final LogWriter log;
   private final LogAppender appender;
@@ -29,7 +45,9 @@ public final class WriteThrottle {
   private final Flusher flusher;
   private final Checkpointer checkpointer;
   private final SpaceReserve reserve;
-  private final long maxCheckpointAgeBytes;
+  private final Lag checkpoint;
+  private volatile Lag replicas = Lag.NONE;
+  private volatile Lag purge = Lag.NONE;
 
   /** The redo of the {@link #largeStep}s that are running. */
   private final AtomicLong announcedBytes = new AtomicLong();
@@ -48,28 +66,62 @@ public final class WriteThrottle {
     this.flusher = flusher;
     this.checkpointer = checkpointer;
     this.reserve = reserve;
-    this.maxCheckpointAgeBytes = maxCheckpointAgeBytes;
+    checkpoint =
+        new Lag(() -> log.newestLsn() - checkpointer.current().lsn(), maxCheckpointAgeBytes);
+  }
+
+  /** Keeps the log's end within the limit of an LSN, which may be {@code Long.MAX_VALUE}. */
+  public void followReplicas(LongSupplier pacedLsn, long maxLagBytes) {
+    replicas = new Lag(() -> Math.max(0, log.newestLsn() - pacedLsn.getAsLong()), maxLagBytes);
+  }
+
+  public void followPurge(LongSupplier lagBytes) {
+    purge = new Lag(lagBytes, Math.max(MIN_PURGE_LAG_BYTES, checkpoint.limit / 4));
+  }
+
+  /** Whether writers currently pause for that work. */
+  public boolean delays(WriteDelay cause) {
+    Lag lag =
+        switch (cause) {
+          case FLUSHING -> checkpoint;
+          case PURGE -> purge;
+          case REPLICAS -> replicas;
+        };
+    return lag.pauseNanos() > 0;
+  }
+
+  /** A writer calls this before each row change, while it holds no page. */
+  public void awaitPurge() {
+    pauseFor(purge);
   }
 
   /**
-   * Returns after a second at the latest, because the caller may hold pages in another
+   * Returns after a second for each at the latest, because the caller may hold pages in another
    * mini-transaction. The log is not a ring, so continuing costs space and not safety.
    */
-  void awaitCheckpoint() {
+  void awaitCheckpointAndReplicas() {
     if (log.failure() != null) {
       throw new EngineException.StorageFailure(
           "the engine has stopped after a storage failure; restart it", log.failure());
     }
-    long pause = pauseNanos();
+    long pause = checkpoint.pauseNanos();
     if (pause > 0) {
       long begin = System.nanoTime();
-      awaitEnd(() -> System.nanoTime() - begin < pauseNanos(), pause, Math.min(pause, 1_000_000L));
+      awaitEnd(
+          () -> System.nanoTime() - begin < checkpoint.pauseNanos(),
+          pause,
+          Math.min(pause, RECHECK_NANOS));
     }
+    pauseFor(replicas);
   }
 
-  private long pauseNanos() {
-    return Backpressure.pauseNanos(
-        log.newestLsn() - checkpointer.current().lsn(), maxCheckpointAgeBytes);
+  private void pauseFor(Lag lag) {
+    long pause = lag.pauseNanos();
+    for (long begin = pause > 0 ? System.nanoTime() : 0;
+        pause > 0 && log.failure() == null && !log.outOfSpaceState().closing();
+        pause = lag.pauseNanos() - (System.nanoTime() - begin)) {
+      LockSupport.parkNanos(this, Math.min(pause, RECHECK_NANOS));
+    }
   }
 
   /** Whether new work must wait. Waits until that is known. */

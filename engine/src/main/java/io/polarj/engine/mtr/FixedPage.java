@@ -1,5 +1,6 @@
 package io.polarj.engine.mtr;
 
+import io.polarj.engine.buffer.CachedPageReplay;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.page.OpBuffer;
 import io.polarj.engine.page.PageBytes;
@@ -24,6 +25,11 @@ final class FixedPage implements PageRef {
   int changedSectors = PageSectors.HEADER;
   boolean held = true;
 
+  /** On a replica, the page had all changes up to this LSN when it was latched. */
+  long currentLsn;
+
+  private CachedPageReplay replay;
+
   FixedPage(Frame frame, long pageId, Latch latch, long stamp) {
     this(frame, frame, pageId, latch, stamp);
   }
@@ -37,7 +43,7 @@ final class FixedPage implements PageRef {
     this.memory = content.memory();
   }
 
-  /** A page that another owner keeps fixed and latched. */
+  /** A private copy, or a page that another owner keeps fixed and latched. */
   static FixedPage borrowed(Frame frame, long pageId, Latch latch) {
     return new FixedPage(frame, pageId, latch, 0);
   }
@@ -48,7 +54,18 @@ final class FixedPage implements PageRef {
 
   /** The same latch, with reads going to the shadow page. */
   FixedPage showing(Frame shadow) {
-    return new FixedPage(frame, shadow, pageId, latch, stamp);
+    return new FixedPage(frame, shadow, pageId, latch, stamp).currentAt(currentLsn, replay);
+  }
+
+  FixedPage currentAt(long lsn, CachedPageReplay source) {
+    currentLsn = lsn;
+    replay = source;
+    return this;
+  }
+
+  /** On a replica, a latch does not keep redo for the page from becoming visible. */
+  boolean mayBeOutdated() {
+    return replay != null && replay.mayHaveChanged(pageId, currentLsn);
   }
 
   MemorySegment writable() {

@@ -84,8 +84,8 @@ public interface Mtr extends AutoCloseable {
   void stampLsn(PageRef page, int offset);
 
   /**
-   * Marks the group as a structure change of that tree: replicas apply it under the tree's
-   * exclusive latch (R4).
+   * Marks the group as a structure change of that tree: replicas before release 0.7 apply it under
+   * the tree's exclusive latch (R4).
    */
   void structureChange(long indexId);
 

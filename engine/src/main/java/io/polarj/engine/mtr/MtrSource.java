@@ -1,5 +1,6 @@
 package io.polarj.engine.mtr;
 
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Begins mini-transactions. Thread-safe. */
@@ -26,5 +27,19 @@ public interface MtrSource {
   /** Begins a read-only mini-transaction. */
   default Mtr read() {
     return begin();
+  }
+
+  /** Runs a read that holds one page while it fixes another. A replica may have to repeat it. */
+  default <T> T read(Function<Mtr, T> work) {
+    while (true) {
+      Mtr mtr = read();
+      try {
+        return work.apply(mtr);
+      } catch (OutdatedPageException _) {
+        Thread.onSpinWait();
+      } finally {
+        mtr.commit();
+      }
+    }
   }
 }

@@ -31,6 +31,10 @@ public final class PageHooks {
     return FixedPage.borrowed(frame, frame.pageId(), Latch.SHARED);
   }
 
+  boolean defersChanges() {
+    return deferred != null;
+  }
+
   /** Returns the page's deferred changes, or null. */
   DeferredChanges latched(PageRef page) {
     Consumer<PageRef> observer = beforeChange;

@@ -1,6 +1,7 @@
 package io.polarj.engine.mtr;
 
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.CachedPageReplay;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.page.OpBuffer;
@@ -40,6 +41,7 @@ public final class PageMtr implements Mtr {
   private final LogWriter log; // Null in a read-only mini-transaction.
   private final PageAllocator allocator;
   private final PageHooks hooks;
+  private final CachedPageReplay replay; // Null on a primary.
   private final List<FixedPage> pages = new ArrayList<>(6);
   private OpBuffer sections;
   private List<PageMove> moves;
@@ -49,6 +51,21 @@ public final class PageMtr implements Mtr {
   private boolean unlogged;
 
   public PageMtr(BufferPool pool, LogWriter log, PageAllocator allocator, PageHooks hooks) {
+    this(pool, log, allocator, hooks, null);
+  }
+
+  /** A replica's mini-transaction. Its {@link #fix} can throw {@link OutdatedPageException}. */
+  public PageMtr(BufferPool pool, CachedPageReplay replay, PageHooks hooks) {
+    this(pool, null, null, hooks, replay);
+  }
+
+  private PageMtr(
+      BufferPool pool,
+      LogWriter log,
+      PageAllocator allocator,
+      PageHooks hooks,
+      CachedPageReplay replay) {
+    this.replay = replay;
     this.pool = pool;
     this.log = log;
     this.allocator = allocator;
@@ -61,7 +78,7 @@ public final class PageMtr implements Mtr {
     if (held != null) {
       return held;
     }
-    return hold(pool.fix(pageId), pageId, latch);
+    return replay == null ? hold(pool.fix(pageId), pageId, latch) : holdOnReplica(pageId);
   }
 
   private FixedPage held(long pageId, Latch latch) {
@@ -99,6 +116,54 @@ public final class PageMtr implements Mtr {
     }
     pages.add(page);
     return page;
+  }
+
+  private FixedPage holdOnReplica(long pageId) {
+    while (true) {
+      FixedPage page = replayed(pool.fix(pageId), pageId);
+      pages.add(page);
+      for (int i = 0; i < pages.size() - 1; i++) {
+        if (page.lsn() > pages.get(i).currentLsn && pages.get(i).mayBeOutdated()) {
+          throw new OutdatedPageException();
+        }
+      }
+      if (!hooks.defersChanges()) {
+        return page;
+      }
+      DeferredChanges deferred = hooks.latched(page);
+      // A merge changes the leaf first, and then removes its changes from the change buffer.
+      if (!page.mayBeOutdated()) {
+        FixedPage shown = deferred == null ? page : page.showing(shadow(page, deferred));
+        pages.set(pages.size() - 1, shown);
+        return shown;
+      }
+      release(page);
+    }
+  }
+
+  /** Latches the frame with all visible changes, or else releases it and returns a copy. */
+  private FixedPage replayed(Frame frame, long pageId) {
+    long lsn = replay.visibleLsn();
+    long stamp = 0;
+    FixedPage latched = null;
+    try {
+      boolean current = replay.tryUpdate(frame, pageId, lsn);
+      stamp = frame.latch(true);
+      pool.requireValid(frame);
+      Frame copy = current ? null : replay.updatedCopy(frame, pageId);
+      if (copy != null) {
+        return FixedPage.borrowed(copy, pageId, Latch.SHARED).currentAt(lsn, replay);
+      }
+      latched = new FixedPage(frame, pageId, Latch.SHARED, stamp).currentAt(lsn, replay);
+      return latched;
+    } finally {
+      if (latched == null) {
+        if (stamp != 0) {
+          frame.latch().unlock(stamp);
+        }
+        pool.unfix(frame);
+      }
+    }
   }
 
   /** Commits the changes as a group of their own, under the latch that the caller holds. */
@@ -163,8 +228,14 @@ public final class PageMtr implements Mtr {
     if (!pages.remove(fixed)) {
       throw new IllegalStateException("page " + PageId.toString(fixed.pageId) + " is not held");
     }
-    fixed.unlatch();
-    pool.unfix(fixed.frame);
+    unfix(fixed);
+  }
+
+  private void unfix(FixedPage page) {
+    if (!page.isBorrowed()) {
+      page.unlatch();
+      pool.unfix(page.frame);
+    }
   }
 
   @Override
@@ -412,11 +483,7 @@ public final class PageMtr implements Mtr {
   private void end() {
     ended = true;
     for (int i = pages.size() - 1; i >= 0; i--) {
-      FixedPage page = pages.get(i);
-      if (!page.isBorrowed()) {
-        page.unlatch();
-        pool.unfix(page.frame);
-      }
+      unfix(pages.get(i));
     }
   }
 

@@ -15,10 +15,16 @@ public final class PageWatches {
 
   /**
    * The caller has latched the page. An earlier watch of that page fires now. {@code invalidation}
-   * must not latch pages.
+   * must not latch pages. Returns false if a replica's page has changed since it was latched.
    */
-  public void add(long pageId, Object owner, Runnable invalidation) {
-    fire(byPage.put(pageId, new Watch(owner, invalidation)));
+  public boolean add(PageRef page, Object owner, Runnable invalidation) {
+    Watch watch = new Watch(owner, invalidation);
+    fire(byPage.put(page.pageId(), watch));
+    if (page instanceof FixedPage fixed && fixed.mayBeOutdated()) {
+      byPage.remove(page.pageId(), watch);
+      return false;
+    }
+    return true;
   }
 
   /** Removes the owner's watches without firing them. */

@@ -30,7 +30,7 @@ public final class TreeLatches {
   /**
    * The tree latch. A descent holds it in shared mode until its leaf is latched, and so does a
    * split or merge of leaves. A split or merge of inner pages, or a change of height, holds it
-   * exclusively. A replica applies every structure change under the exclusive latch (R4).
+   * exclusively. A replica takes it exclusively only for the shape of an LSM tree (R4).
    */
   public StampedLock of(long indexId) {
     return latch(new Key(indexId, false));

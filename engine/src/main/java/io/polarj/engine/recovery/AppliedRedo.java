@@ -4,6 +4,7 @@ import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.mtr.LogicalPayload;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.page.PageId;
+import io.polarj.engine.redo.GroupSections;
 import io.polarj.engine.redo.RedoGroup;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,26 +55,19 @@ public final class AppliedRedo {
   }
 
   /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
-  synchronized void add(RedoGroup group) {
-    pending.add(group);
-    group.visit(
-        new RedoGroup.Visitor() {
-          @Override
-          public void page(long pageId, byte[] bytes, int offset, int length) {
-            lastChanges.put(PageId.space(pageId), group.endLsn());
-          }
-
-          @Override
-          public void logical(int code, byte[] payload) {
-            LogicalType type = LogicalType.of(code, group.startLsn());
-            summarize(new Logical(group.startLsn(), group.endLsn(), type, payload));
-          }
-
-          @Override
-          public void structureChange(long indexId) {
-            // Recovery has no readers.
-          }
-        });
+  synchronized void add(RedoGroup group, GroupSections sections) {
+    pending.add(group, sections);
+    for (int i = 0; i < sections.pages(); i++) {
+      lastChanges.put(PageId.space(sections.pageId(i)), group.endLsn());
+    }
+    for (int i = 0; i < sections.records(); i++) {
+      summarize(
+          new Logical(
+              group.startLsn(),
+              group.endLsn(),
+              LogicalType.of(sections.type(i), group.startLsn()),
+              sections.payload(i)));
+    }
   }
 
   private void summarize(Logical record) {

@@ -1,5 +1,6 @@
 package io.polarj.engine.replay;
 
+import io.polarj.engine.background.Workers;
 import io.polarj.engine.buffer.Tablespace;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.page.PageBytes;
@@ -10,18 +11,13 @@ import io.polarj.engine.space.FileTail;
 import io.polarj.pfs.file.FileSystem;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Gatherers;
 
 /**
  * Applies batches of redo to the tablespace files. The redo of a page depends on no other page, so
@@ -29,7 +25,8 @@ import java.util.stream.IntStream;
  * after a crash or an error, gives the same result.
  */
 public final class PageReplayer implements Replayer {
-  private static final int WORKERS = 16;
+  private static final int WORKERS = Math.max(16, Runtime.getRuntime().availableProcessors());
+  private static final int PAGES_PER_TASK = 4;
 
   private final FileSystem fileSystem;
   private volatile boolean cancelled;
@@ -67,15 +64,19 @@ public final class PageReplayer implements Replayer {
               .distinct()
               .filter(spaces::exists)
               .collect(Collectors.toSet());
-      Queue<Long> pageIds =
+      List<List<Long>> runs =
           batch.pages.keySet().stream()
               .filter(pageId -> present.contains(PageId.space(pageId)))
               .sorted()
-              .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-      runWorkers(() -> {
-        work(batch, spaces, pageIds);
-        return null;
-      });
+              .gather(Gatherers.windowFixed(PAGES_PER_TASK))
+              .toList();
+      try (Workers workers = new Workers("standby", WORKERS)) {
+        workers.forEach(runs, pageIds -> replay(batch, spaces, pageIds));
+      } catch (UncheckedIOException e) {
+        throw new IOException(e.getMessage(), e.getCause());
+      } catch (RuntimeException e) {
+        throw new IOException(e.getMessage(), e);
+      }
       for (int spaceId : present) {
         spaces.of(spaceId).file().sync();
       }
@@ -103,29 +104,17 @@ public final class PageReplayer implements Replayer {
     cancelled = true;
   }
 
-  private void runWorkers(Callable<Void> worker) throws IOException {
-    List<Future<Void>> results;
-    try (ExecutorService threads =
-        Executors.newThreadPerTaskExecutor(
-            Thread.ofPlatform().daemon().name("page-replay-", 1).factory())) {
-      results = IntStream.range(0, WORKERS).mapToObj(_ -> threads.submit(worker)).toList();
-    }
-    for (Future<Void> result : results) {
-      if (result.state() == Future.State.FAILED) {
-        throw new IOException(result.exceptionNow().getMessage(), result.exceptionNow());
-      }
-    }
-  }
-
-  private void work(RedoBatch batch, Tablespaces spaces, Queue<Long> pageIds) throws IOException {
+  private void replay(RedoBatch batch, Tablespaces spaces, List<Long> pageIds) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment page = arena.allocate(PageLayout.PAGE_BYTES, 4096);
-      for (Long pageId; (pageId = pageIds.poll()) != null; ) {
+      for (long pageId : pageIds) {
         if (cancelled) {
           throw new InterruptedIOException("redo replay was cancelled");
         }
         replay(spaces.of(PageId.space(pageId)), pageId, batch.pages.get(pageId), page);
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 

@@ -585,6 +585,7 @@ public final class EngineTransaction implements Transaction {
 
   private long assignId() {
     shared.awaitSpace();
+    shared.awaitPurge();
     if (undo == null) {
       UndoSegment segment = shared.leaseSegment();
       id = shared.table().begin();

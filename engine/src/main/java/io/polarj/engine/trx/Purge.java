@@ -3,9 +3,11 @@ package io.polarj.engine.trx;
 import io.polarj.engine.api.PurgeStatus;
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.background.BackgroundThreads;
+import io.polarj.engine.background.Workers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -20,8 +22,8 @@ import java.util.function.Supplier;
  * that it sees. While storage is out of space, only the files of dropped tables are removed.
  *
  * <p>Work proceeds in batches, and the undo of each is freed immediately. Purge can therefore stop
- * within a large transaction and resume there after a restart. It has its own thread, but any
- * thread may call {@link #runOnce}.
+ * within a large transaction and resume there after a restart. Its thread reads each batch and
+ * shares a large one with workers. Any thread may call {@link #runOnce}.
  */
 public final class Purge implements AutoCloseable {
 
@@ -32,6 +34,8 @@ public final class Purge implements AutoCloseable {
   private final Transactions transactions;
   private final RowChanges changes;
   private final BackgroundThread thread;
+  private final Workers workers = Workers.onAllCores("purge");
+  private final PurgeLag lag;
   private final PurgeHorizon horizon = new PurgeHorizon();
 
   /** Held for one batch. It is fair, so that {@link #paused} does not starve. */
@@ -40,6 +44,7 @@ public final class Purge implements AutoCloseable {
   private volatile LongSupplier remoteBound = () -> Long.MAX_VALUE;
   private volatile Runnable afterRound = () -> {};
   private volatile boolean idle;
+  private volatile boolean lastBatchWasFull;
 
   private volatile Supplier<Optional<ReadView>> window = Optional::empty;
   private volatile long readerBound;
@@ -52,6 +57,7 @@ public final class Purge implements AutoCloseable {
   public Purge(Transactions transactions, RowChanges changes, BackgroundThreads threads) {
     this.transactions = transactions;
     this.changes = changes;
+    this.lag = transactions.undoLog().purgeLag();
     this.thread = threads.retrying("purge", this::step);
   }
 
@@ -135,7 +141,8 @@ public final class Purge implements AutoCloseable {
 
   private long step() {
     boolean purged = runOnce() > 0;
-    boolean counted = paused(() -> transactions.segments().countRecovered(COUNTED_PAGES_PER_ROUND));
+    boolean counted =
+        exclusively(() -> transactions.segments().countRecovered(COUNTED_PAGES_PER_ROUND));
     long before = previousEnd;
     previousEnd = transactions.table().newestEnd();
     // Polling under load keeps each commit from waking a purge that a snapshot holds back.
@@ -148,6 +155,15 @@ public final class Purge implements AutoCloseable {
 
   /** Runs an action while purge is paused. */
   public <T> T paused(Supplier<T> action) {
+    lag.paused();
+    try {
+      return exclusively(action);
+    } finally {
+      lag.resumed();
+    }
+  }
+
+  private <T> T exclusively(Supplier<T> action) {
     batchLock.lock();
     try {
       return action.get();
@@ -158,14 +174,20 @@ public final class Purge implements AutoCloseable {
 
   /** Purges as much as possible. Returns the number of transactions purged. */
   public int runOnce() {
-    long limit = paused(this::advanceBound);
+    long limit = exclusively(this::advanceBound);
     int purged = 0;
     try {
-      OptionalInt batch = paused(() -> purgeBatch(limit));
+      OptionalInt batch = exclusively(() -> purgeBatch(limit));
+      if (batch.isEmpty() || !lastBatchWasFull) {
+        lag.reset(); // Only this batch has a recent limit.
+      }
       while (batch.isPresent()) {
         purged += batch.getAsInt();
-        batch = paused(() -> purgeBatch(limit));
+        batch = exclusively(() -> purgeBatch(limit));
       }
+    } catch (RuntimeException e) {
+      lag.reset();
+      throw e;
     } finally {
       endRound(); // Even if a batch keeps failing, dropped files must be removed.
     }
@@ -220,13 +242,25 @@ public final class Purge implements AutoCloseable {
     PurgeBatch batch =
         new PurgeBatch(
             transactions.undoLog(), transactions.segments().all(), undoLimit, this::yields);
+    lastBatchWasFull = batch.full();
     if (batch.records() == 0) {
       return OptionalInt.empty();
     }
     logBound();
-    return changes.purge(batch.changes(), bound, this::yields)
-        ? OptionalInt.of(batch.release())
-        : OptionalInt.empty();
+    long horizonLsn = bound;
+    AtomicBoolean yielded = new AtomicBoolean();
+    workers.forEach(
+        batch.parts(workers.threads()),
+        part -> {
+          if (!changes.purge(part, horizonLsn, this::yields)) {
+            yielded.set(true);
+          }
+        });
+    if (yielded.get()) {
+      return OptionalInt.empty();
+    }
+    lag.purged(batch.bytes());
+    return OptionalInt.of(batch.release());
   }
 
   private boolean yields() {
@@ -241,5 +275,6 @@ public final class Purge implements AutoCloseable {
   @Override
   public void close() {
     thread.close();
+    workers.close();
   }
 }

@@ -3,10 +3,12 @@ package io.polarj.engine.trx;
 import io.polarj.engine.trx.UndoEnds.End;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Gatherers;
 
 /**
  * The undo that purge handles in one step: many small transactions, or a part of a large one. A
@@ -15,6 +17,9 @@ import java.util.function.BooleanSupplier;
 final class PurgeBatch {
   private static final int MAX_RECORDS = 1 << 16;
   private static final int MAX_BYTES = 4 << 20;
+
+  /** Fewer changes are not worth another thread, whose keys would share the same leaves. */
+  private static final int MIN_PART_CHANGES = 512;
 
   /**
    * The batch completes the transactions {@code ends} of the segment, and stops at {@code
@@ -39,7 +44,7 @@ final class PurgeBatch {
     }
   }
 
-  private boolean full() {
+  boolean full() {
     return records >= MAX_RECORDS || bytes >= MAX_BYTES;
   }
 
@@ -115,8 +120,24 @@ final class PurgeBatch {
     return records;
   }
 
-  List<RowChanges.Ended> changes() {
-    return changes;
+  /** The size of the undo. */
+  long bytes() {
+    return bytes + (long) UndoLayout.FRAME * records;
+  }
+
+  /**
+   * Divides the changes among at most that many threads. Any division is valid, because each part
+   * removes a row's entries before the row.
+   */
+  List<List<RowChanges.Ended>> parts(int threads) {
+    int count = Math.clamp(changes.size() / MIN_PART_CHANGES, 1, threads);
+    if (count == 1) {
+      return List.of(changes);
+    }
+    return changes.stream()
+        .sorted(Comparator.comparingLong(change -> change.record().tableId()))
+        .gather(Gatherers.windowFixed(Math.ceilDiv(changes.size(), count)))
+        .toList();
   }
 
   /** Frees the undo, once its changes are purged. Returns the number of finished transactions. */

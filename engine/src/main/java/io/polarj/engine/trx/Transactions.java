@@ -243,6 +243,10 @@ public final class Transactions {
     throttle.awaitSpaceToBegin();
   }
 
+  void awaitPurge() {
+    throttle.awaitPurge();
+  }
+
   public UndoLog undoLog() {
     return undoLog;
   }

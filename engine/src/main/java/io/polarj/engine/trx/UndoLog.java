@@ -29,6 +29,7 @@ public final class UndoLog {
 
   private final int spaceId;
   private final MtrSource mtrs;
+  private final PurgeLag purgeLag = new PurgeLag();
   private final LongUndoBodies longBodies = new LongUndoBodies(this);
 
   public UndoLog(int spaceId, MtrSource mtrs) {
@@ -69,13 +70,26 @@ public final class UndoLog {
   /** Appends a record in an mtr of its own and returns its position. */
   long append(UndoSegment segment, UndoRecord record) {
     byte[] body = record.encode();
-    segment.charge(record.tableId(), body);
+    charge(segment, record.tableId(), body);
     return write(segment, record.kind().code, record.trxId(), body);
   }
 
   long append(UndoSegment segment, int kind, long trxId, byte[] content) {
-    segment.charge(EndListener.NO_TABLE, content);
+    charge(segment, EndListener.NO_TABLE, content);
     return write(segment, kind, trxId, content);
+  }
+
+  /** Writers share the lag's counter, so each adds to it only now and then. */
+  private void charge(UndoSegment segment, long tableId, byte[] body) {
+    segment.unreportedBytes += segment.charge(tableId, body);
+    if (segment.unreportedBytes >= PageLayout.PAGE_BYTES) {
+      purgeLag.written(segment.unreportedBytes);
+      segment.unreportedBytes = 0;
+    }
+  }
+
+  public PurgeLag purgeLag() {
+    return purgeLag;
   }
 
   private long write(UndoSegment segment, int kind, long trxId, byte[] content) {
@@ -100,7 +114,7 @@ public final class UndoLog {
     ByteBuffer run = ByteBuffer.allocate(PageLayout.PAGE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     for (UndoRecord record : records) {
       byte[] body = record.encode();
-      segment.charge(record.tableId(), body);
+      charge(segment, record.tableId(), body);
       int end = segment.used + run.position() + UndoLayout.FRAME + body.length;
       if (end + UndoLayout.END_BYTES <= PageLayout.PAGE_BYTES) {
         frame(run, record.kind().code, 0, record.trxId(), body);
@@ -173,7 +187,7 @@ public final class UndoLog {
     if (timed) {
       ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).putLong(1 + Long.BYTES, micros);
     }
-    segment.charge(EndListener.NO_TABLE, body);
+    charge(segment, EndListener.NO_TABLE, body);
     long at = append(mtr, segment, UndoLayout.KIND_END, 0, trxId, body);
     PageRef page = fix(mtr, page(at), PageType.UNDO, Latch.EXCLUSIVE);
     mtr.stampLsn(page, offset(at) + UndoLayout.END_LSN);

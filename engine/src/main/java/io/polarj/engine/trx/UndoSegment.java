@@ -39,6 +39,9 @@ final class UndoSegment {
   /** The same by table id, or null if the lease began without a flashback window. */
   Map<Long, Long> bytesByTable;
 
+  /** The undo that the {@link PurgeLag} does not include yet. Changed by the leaseholder. */
+  long unreportedBytes;
+
   /** The position of the first record that is not purged. Changed by purge. */
   volatile long head;
 
@@ -68,13 +71,14 @@ final class UndoSegment {
     return UndoLayout.position(lastPage, used);
   }
 
-  /** Counts a record with this body. */
-  void charge(long tableId, byte[] body) {
+  /** Counts a record with this body, and returns its size. */
+  long charge(long tableId, byte[] body) {
     long bytes = (long) UndoLayout.FRAME + body.length;
     leaseBytes += bytes;
     if (bytesByTable != null) {
       bytesByTable.merge(tableId, bytes, Long::sum);
     }
+    return bytes;
   }
 
   Map<Long, Long> charges() {

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -401,10 +402,12 @@ class BulkWriteTest {
 
   /** A purge that is stopped during its second batch. */
   private final class StoppingPurge implements RowChanges {
+    private static final int BATCH_RECORDS = 1 << 16;
+
     final Purge purge = new Purge(engine.transactions(), this, engine.kernel().threads());
     private final RowHistory history =
         new RowHistory(id -> engine.tables().opened(id).data(), engine.transactions().table());
-    private int batches;
+    private final AtomicInteger purged = new AtomicInteger();
 
     @Override
     public void undo(List<Change> changes, Inserts inserts, Runnable beforeStep) {
@@ -413,7 +416,7 @@ class BulkWriteTest {
 
     @Override
     public boolean purge(List<Ended> changes, long bound, BooleanSupplier yields) {
-      if (++batches == 2) {
+      if (purged.addAndGet(changes.size()) > BATCH_RECORDS) {
         purge.stop();
       }
       return history.purge(changes, bound, yields);

@@ -1,15 +1,14 @@
 package io.polarj.engine.kernel;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.LogicalType;
 import io.polarj.engine.mtr.Mtr;
+import io.polarj.engine.mtr.OutdatedPageException;
 import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.page.PageLayout;
 import io.polarj.engine.page.PageType;
@@ -122,7 +121,7 @@ final class ReplicaKernelTest {
   }
 
   @Test
-  void aReaderUnderTheTreeLatchNeverSeesHalfAStructureChange() throws Exception {
+  void aReaderNeverSeesHalfAGroup() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();
     KernelFormat.format(fs, SETTINGS, 1, 2);
     Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
@@ -143,18 +142,13 @@ final class ReplicaKernelTest {
     try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
       Callable<Long> reader =
           () -> {
-            var latch = replica.treeLatches().of(77);
             long seen = 0;
             while (!stop.get()) {
-              long stamp = latch.readLock();
-              Mtr read = replica.read();
-              long first = read.fix(ids.getFirst(), Latch.SHARED).getLong(200);
-              for (long id : ids) {
-                assertThat(read.fix(id, Latch.SHARED).getLong(200)).isEqualTo(first);
-              }
-              read.commit();
-              latch.unlockRead(stamp);
-              seen = first;
+              List<Long> values =
+                  replica.read(read ->
+                      ids.stream().map(id -> read.fix(id, Latch.SHARED).getLong(200)).toList());
+              assertThat(values).containsOnly(values.getFirst());
+              seen = values.getFirst();
             }
             return seen;
           };
@@ -162,7 +156,6 @@ final class ReplicaKernelTest {
       List<Long> ends = new ArrayList<>();
       for (int value = 1; value <= 750; value++) {
         Mtr change = primary.begin();
-        change.structureChange(77);
         for (long id : ids) {
           PageRef page = change.fix(id, Latch.EXCLUSIVE);
           change.putLong(page, 200, value);
@@ -184,9 +177,13 @@ final class ReplicaKernelTest {
     primary.close();
   }
 
+  private static long valueOn(ReplicaKernel replica, long pageId) {
+    return replica.read(mtr -> mtr.fix(pageId, Latch.SHARED).getLong(200));
+  }
+
   /** A reader's snapshot must not be ahead of the applied changes (R1). */
   @Test
-  void theAppliedLsnMovesOnlyWhenTheGroupsPagesAndRecordsAreApplied() throws Exception {
+  void aLatchedPageDelaysNeitherTheApplierNorLaterReaders() throws Exception {
     FaultyFileSystem fs = new FaultyFileSystem();
     KernelFormat.format(fs, SETTINGS, 1, 2);
     Kernel primary = Kernel.open(fs, SETTINGS, Kernel.Environment.STANDALONE);
@@ -194,6 +191,8 @@ final class ReplicaKernelTest {
     primary.spaces().create(SPACE);
     Mtr mtr = primary.begin();
     long pageId = mtr.allocate(SPACE, PageType.UNDO).pageId();
+    long otherId = mtr.allocate(SPACE, PageType.UNDO).pageId();
+    long unchangedId = mtr.allocate(SPACE, PageType.UNDO).pageId();
     primary.redo().waitDurable(mtr.commit());
     AtomicReference<ReplicaKernel> opened = new AtomicReference<>();
     List<Long> deliveredStarts = new ArrayList<>();
@@ -207,25 +206,33 @@ final class ReplicaKernelTest {
               appliedThen.add(opened.get().appliedLsn());
             });
     opened.set(replica);
-    long before = replica.applyTo(primary.redo().durableLsn());
+    replica.applyTo(primary.redo().durableLsn());
     deliveredStarts.clear();
     appliedThen.clear();
     Mtr change = primary.begin();
     change.putLong(change.fix(pageId, Latch.EXCLUSIVE), 200, 1);
+    change.putLong(change.fix(otherId, Latch.EXCLUSIVE), 200, 1);
     change.logical(LogicalType.TRX_COMMIT, new byte[8]);
     long end = change.commit();
     primary.redo().waitDurable(end);
     Mtr reader = replica.read();
-    assertThat(reader.fix(pageId, Latch.SHARED).getLong(200)).isZero();
-    Thread applying = Thread.ofPlatform().start(() -> replica.applyTo(end));
-    await()
-        .atMost(1, MINUTES)
-        .pollInterval(java.time.Duration.ofMillis(1))
-        .until(() -> applying.getState() == Thread.State.WAITING);
-    assertThat(replica.appliedLsn()).as("while a page waits for its reader").isEqualTo(before);
+    PageRef held = reader.fix(pageId, Latch.SHARED);
+
+    assertThat(replica.applyTo(end)).isEqualTo(end);
+
+    assertThat(held.getLong(200)).isZero();
+    assertThat(valueOn(replica, pageId)).isOne();
+    assertThat(replica.hooks().watches().add(held, this, () -> {})).isFalse();
+    reader.fix(unchangedId, Latch.SHARED);
+    assertThatThrownBy(() -> reader.fix(otherId, Latch.SHARED))
+        .isInstanceOf(OutdatedPageException.class);
+    primary.flushAndCheckpoint();
+    replica.release(end);
+    assertThat(replica.pendingPages()).as("while a page lacks its redo").isPositive();
     reader.commit();
-    applying.join();
-    assertThat(replica.appliedLsn()).isEqualTo(end);
+    replica.release(end);
+    assertThat(replica.pendingPages()).isZero();
+    assertThat(valueOn(replica, pageId)).isOne();
     assertThat(deliveredStarts).hasSize(1);
     assertThat(appliedThen.getFirst())
         .as("while records are delivered")

@@ -60,6 +60,7 @@ public final class Announcer {
   private final String sqlAddress;
   private final Consumer<ReplicationBounds> publish;
   private final TreeMap<Long, Session> sessions = new TreeMap<>();
+  private final WriterPace pace;
   private long lastReplicaId;
   private long graceEndNanos;
   private boolean grace;
@@ -85,6 +86,7 @@ public final class Announcer {
     this.settings = settings;
     this.sqlAddress = sqlAddress;
     this.publish = publish;
+    this.pace = new WriterPace(settings.maxLagBytes());
   }
 
   /** Starts the timers. {@code replicasMayExist} is false only for a newly created volume. */
@@ -343,7 +345,9 @@ public final class Announcer {
   }
 
   private void publishBounds() {
-    publish.accept(grace ? ReplicationBounds.HOLD : ReplicationBounds.of(sessions.values()));
+    long pacedLsn = pace.pacedLsn(sessions.values(), log.durableLsn(), now());
+    publish.accept(
+        grace ? ReplicationBounds.HOLD : ReplicationBounds.of(sessions.values(), pacedLsn));
   }
 
   /** The node delivers messages only under its primary lease, so no successor has committed yet. */

@@ -147,6 +147,7 @@ public final class PrimaryReplication implements AutoCloseable {
       }
       return flushLsn;
     });
+    engineBounds.paceWriters(() -> replication.bounds.pacedLsn(), settings.maxLagBytes());
     redo.hold(() -> replication.bounds.retainLsn());
     engineBounds.releaseStartupRedoHold();
     engineBounds.purgeHorizon().addRemoteHold(() -> replication.bounds.purgeHold());

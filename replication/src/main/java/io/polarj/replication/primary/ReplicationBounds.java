@@ -14,6 +14,7 @@ import java.util.List;
  * @param purgeHold the oldest snapshot on any replica (R5)
  * @param retainLsn redo from this LSN on must be kept (E4)
  * @param appliedLsn the lowest applied LSN
+ * @param pacedLsn writers must keep their distance from this LSN below the limit (R9)
  * @param ddlBlockers the readers that DDL locks wait for (R6)
  */
 public record ReplicationBounds(
@@ -21,16 +22,22 @@ public record ReplicationBounds(
     PurgeHold purgeHold,
     long retainLsn,
     long appliedLsn,
+    long pacedLsn,
     List<DdlBlocker> ddlBlockers) {
   /** Applies while replicas may still hold leases from the previous primary. */
   public static final ReplicationBounds HOLD =
       new ReplicationBounds(
-          0, new PurgeHold("replicas of the previous primary", 0, 0), 0, 0, List.of());
+          0,
+          new PurgeHold("replicas of the previous primary", 0, 0),
+          0,
+          0,
+          Long.MAX_VALUE,
+          List.of());
 
   /** A reader that a DDL lock waits for. */
   public record DdlBlocker(long lockId, String replica, long connectionId) {}
 
-  static ReplicationBounds of(Collection<Session> sessions) {
+  static ReplicationBounds of(Collection<Session> sessions, long pacedLsn) {
     long flush = Long.MAX_VALUE;
     PurgeHold purge = PurgeHold.NONE;
     long retain = Long.MAX_VALUE;
@@ -45,7 +52,7 @@ public record ReplicationBounds(
         blockers.add(new DdlBlocker(blocked.lockId(), session.name, blocked.connectionId()));
       }
     }
-    return new ReplicationBounds(flush, purge, retain, applied, blockers);
+    return new ReplicationBounds(flush, purge, retain, applied, pacedLsn, blockers);
   }
 
   public long purgeLsn() {

@@ -1,6 +1,7 @@
 package io.polarj.server.console;
 
 import io.polarj.backup.schedule.BackupScheduler;
+import io.polarj.engine.api.WriteDelay;
 import io.polarj.polarctrl.protocol.ServiceInfo;
 import io.polarj.polarctrl.protocol.ServiceStatus;
 import io.polarj.polarctrl.view.ClusterView;
@@ -110,7 +111,25 @@ final class Problems {
       found.add(
           new Problem(Kind.NODE, Severity.WARNING, text, "Undo grows until its snapshot ends."));
     }
+    List<String> delays =
+        List.of(details.getOrDefault(NodeReport.WRITERS_DELAYED_BY, "").split(" "));
+    for (WriteDelay cause : WriteDelay.values()) {
+      if (delays.contains(cause.label())) {
+        found.add(ofDelay(cause));
+      }
+    }
     return found;
+  }
+
+  private static Problem ofDelay(WriteDelay cause) {
+    String remedy =
+        switch (cause) {
+          case FLUSHING -> "Check the disks, or raise redo.age.max.";
+          case PURGE -> "Give the primary more cores or a larger buffer pool.";
+          case REPLICAS -> "Give the replicas more cores, or reduce their queries.";
+        };
+    String text = "Writers are slowed down, because " + cause.label() + " cannot keep up";
+    return new Problem(Kind.NODE, Severity.WARNING, text, remedy);
   }
 
   static List<Problem> ofLogMembers(List<ServiceStatus> members) {

@@ -26,6 +26,9 @@ public record NodeReport(
   /** The detail that is present while the node cannot write its audit log. */
   public static final String AUDIT_FAILING = "audit_failing";
 
+  /** The detail that lists the work for which writers are slowed down. */
+  public static final String WRITERS_DELAYED_BY = "writers_delayed_by";
+
   /** The detail that names the reader with the oldest snapshot, while it holds purge back. */
   public static final String PURGE_HELD_BY = "purge_held_by";
 

@@ -5,6 +5,7 @@ import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.LogPosition;
 import io.polarj.engine.api.PurgeStatus;
+import io.polarj.engine.api.WriteDelay;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
@@ -27,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The read-write engine and the announcer that its replicas follow. */
 final class PrimaryService implements WriterService {
@@ -199,6 +202,14 @@ final class PrimaryService implements WriterService {
     if (!purge.holder().isEmpty()) {
       details.put(NodeReport.PURGE_HELD_BY, purge.holder());
       details.put(NodeReport.PURGE_HELD_SECONDS, String.valueOf(purge.heldSeconds()));
+    }
+    String delays =
+        Stream.of(WriteDelay.values())
+            .filter(cause -> status.counters().getOrDefault(cause.counter(), 0L) != 0)
+            .map(WriteDelay::label)
+            .collect(Collectors.joining(" "));
+    if (!delays.isEmpty()) {
+      details.put(NodeReport.WRITERS_DELAYED_BY, delays);
     }
     int prepared = engine.xaBranches().prepared().size();
     if (prepared > 0) {

@@ -39,6 +39,15 @@ final class SessionProblemsTest {
   }
 
   @Test
+  void theWorkThatSlowsWritersDownIsNamed() {
+    assertThat(Problems.ofSessions(node(Map.of("writers_delayed_by", "purge replicas"))))
+        .extracting(Problems.Problem::text)
+        .containsExactly(
+            "Writers are slowed down, because purge cannot keep up",
+            "Writers are slowed down, because replicas cannot keep up");
+  }
+
+  @Test
   void aFullNodeIsReported() throws IOException {
     NodeRow full = node(Map.of("connection_limit_reached", "20"));
     assertThat(metrics(full)).contains("polarj_db_connection_limit_reached{node=\"a\"} 1");

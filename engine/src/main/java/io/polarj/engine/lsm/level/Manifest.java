@@ -71,7 +71,9 @@ public final class Manifest {
     Page copy = new Page(page);
     if (copy.pageNo != tree.rootPageNo()) {
       copy.current = true;
-      tree.watches().add(page.pageId(), this, () -> copy.current = false);
+      if (!tree.watches().add(page, this, () -> copy.current = false)) {
+        copy.current = false;
+      }
     }
     return copy;
   }

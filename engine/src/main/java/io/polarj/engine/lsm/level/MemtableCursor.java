@@ -5,6 +5,7 @@ import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.LatchedLeaf;
 import io.polarj.engine.codec.KeyBounds;
 import io.polarj.engine.lsm.block.Keys;
+import io.polarj.engine.mtr.OutdatedPageException;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -45,6 +46,8 @@ final class MemtableCursor implements IndexCursor {
               ? memtable.latchLeafBelow(remaining.bounds().high(), null)
               : memtable.latchLeafFrom(remaining.bounds().low(), null)) {
         remaining = remaining.after(read(leaf));
+      } catch (OutdatedPageException _) {
+        batch.clear(); // The leaf is read again.
       }
     }
     return true;
@@ -70,7 +73,7 @@ final class MemtableCursor implements IndexCursor {
     }
     KeyBounds fences = Keys.withLow(new KeyBounds(leaf.lowFence(), leaf.highFence()));
     if (tombstones == leaf.count()) {
-      known.addDeadLeaf(leaf.pageId(), fences);
+      known.addDeadLeaf(leaf.page(), fences);
     }
     return fences;
   }

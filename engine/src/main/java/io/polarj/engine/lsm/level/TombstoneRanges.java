@@ -1,6 +1,7 @@
 package io.polarj.engine.lsm.level;
 
 import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.mtr.PageRef;
 import io.polarj.engine.mtr.PageWatches;
 
 /**
@@ -45,9 +46,8 @@ public final class TombstoneRanges {
   }
 
   /** The caller has latched the leaf. */
-  synchronized void addDeadLeaf(long pageId, KeyBounds fences) {
-    if (!closed) {
-      watches.add(pageId, this, () -> leafChanged(fences));
+  synchronized void addDeadLeaf(PageRef leaf, KeyBounds fences) {
+    if (!closed && watches.add(leaf, this, () -> leafChanged(fences))) {
       deadLeaves.add(fences);
     }
   }

@@ -1,0 +1,46 @@
+package io.polarj.replication.primary;
+
+import java.util.Collection;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides whether writers must wait for the replicas (R9). They must if all replicas lag, which
+ * would otherwise lose their leases together. They then wait for the slowest. That lets the others
+ * catch up, so the decision holds for a while. Confined to the announcer's loop.
+ */
+@NullMarked
+final class WriterPace {
+  private static final long HOLD_NANOS = 10_000_000_000L;
+
+  /**
+   * A replica lags from this part of the limit on. When the hold ends, the slowest replica has
+   * about three times as much left, so one of similar speed survives until the next hold.
+   */
+  private static final int LAGGING_DIVISOR = 16;
+
+  private final long maxLagBytes;
+  private boolean holding;
+  private long heldUntilNanos;
+
+  WriterPace(long maxLagBytes) {
+    this.maxLagBytes = maxLagBytes;
+  }
+
+  /** The LSN that writers must not leave too far behind, or {@code Long.MAX_VALUE}. */
+  long pacedLsn(Collection<Session> sessions, long durableLsn, long nowNanos) {
+    long slowest = Long.MAX_VALUE;
+    long fastest = 0;
+    for (Session session : sessions) {
+      if (!session.refusedRenewal) {
+        slowest = Math.min(slowest, session.flushLsn());
+        fastest = Math.max(fastest, session.flushLsn());
+      }
+    }
+    if (slowest != Long.MAX_VALUE && durableLsn - fastest >= maxLagBytes / LAGGING_DIVISOR) {
+      holding = true;
+      heldUntilNanos = nowNanos + HOLD_NANOS;
+    }
+    holding &= nowNanos - heldUntilNanos < 0;
+    return holding ? slowest : Long.MAX_VALUE;
+  }
+}
