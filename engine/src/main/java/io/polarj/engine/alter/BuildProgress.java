@@ -1,48 +1,77 @@
 package io.polarj.engine.alter;
 
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
-/** Counts the work of a build, reports it and lets it be cancelled. Not thread-safe. */
+/**
+ * Counts the work of a build, reports it and lets it be cancelled. Workers may count and check. The
+ * other calls are for the statement's thread, which creates this.
+ */
 public final class BuildProgress {
   private static final int REPORT_INTERVAL = 1024;
 
+  private final Thread owner = Thread.currentThread();
   private final Consumer<String> state;
   private final Runnable checkMayContinue;
+  private final Runnable takeTurn;
+  private final LongAdder done = new LongAdder();
+  private volatile RuntimeException failure;
   private String phase;
   private long total;
-  private long done;
+  private int ownSteps;
 
   /**
    * @param state receives the text for the process list
-   * @param checkMayContinue runs often, while no page is latched, and throws to abort the build
+   * @param checkMayContinue runs often on all threads, while no page is latched, and throws to
+   *     abort the build
+   * @param takeTurn likewise, but only on the statement's thread. It may wait.
    */
-  public BuildProgress(Consumer<String> state, Runnable checkMayContinue) {
+  public BuildProgress(Consumer<String> state, Runnable checkMayContinue, Runnable takeTurn) {
     this.state = state;
     this.checkMayContinue = checkMayContinue;
+    this.takeTurn = takeTurn;
   }
 
   /** Begins a phase of about this many steps. */
   void begin(String name, long steps) {
     phase = name;
     total = steps;
-    done = 0;
+    done.reset();
+    ownSteps = 0;
     report();
     check();
   }
 
   void step() {
-    if (++done % REPORT_INTERVAL == 0) {
+    done.increment();
+    if (isOwner() && ++ownSteps % REPORT_INTERVAL == 0) {
       report();
     }
     check();
   }
 
+  boolean isOwner() {
+    return Thread.currentThread() == owner;
+  }
+
+  /** After one thread has failed here, all do. */
   void check() {
-    checkMayContinue.run();
+    if (failure != null) {
+      throw failure;
+    }
+    try {
+      checkMayContinue.run();
+      if (isOwner()) {
+        takeTurn.run();
+      }
+    } catch (RuntimeException e) {
+      failure = e;
+      throw e;
+    }
   }
 
   private void report() {
-    long percent = Math.min(99, done * 100 / Math.max(1, total));
+    long percent = Math.min(99, done.sum() * 100 / Math.max(1, total));
     state.accept("altering table: " + phase + " (" + percent + "%)");
   }
 }

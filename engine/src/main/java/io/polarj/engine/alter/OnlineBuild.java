@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -43,6 +44,7 @@ public final class OnlineBuild implements AutoCloseable {
   private final RowLog rowLog;
   private final Supplier<EngineTransaction> snapshots;
   private final BuildProgress progress;
+  private final Executor workerTasks;
 
   /** Holds the snapshot of the trees, and with it the undo of all later commits. */
   private EngineTransaction reader;
@@ -52,12 +54,17 @@ public final class OnlineBuild implements AutoCloseable {
 
   private long builtLsn;
 
-  /** {@code snapshots} opens a reader that sees every transaction that has ended. */
+  /**
+   * @param snapshots opens a reader that sees every transaction that has ended
+   * @param workerTasks runs a task on the calling worker, within the client's memory limits
+   */
   public OnlineBuild(
       BuildTarget target,
       RowLog rowLog,
       Supplier<EngineTransaction> snapshots,
-      BuildProgress progress) {
+      BuildProgress progress,
+      Executor workerTasks) {
+    this.workerTasks = workerTasks;
     this.target = target;
     this.source = target.source();
     this.loaders = target.trees().stream().map(TreeLoader::new).toList();
@@ -75,8 +82,9 @@ public final class OnlineBuild implements AutoCloseable {
 
   /** Fills the empty trees. Throws {@code DuplicateKey}. */
   public void load(SortSpace space) {
-    try (SortedRecords unordered = new SortedRecords(loaders.size(), space, progress)) {
-      scan(unordered);
+    try (BuildThreads threads = new BuildThreads(space.threads(), progress, workerTasks);
+        SortedRecords unordered = new SortedRecords(loaders.size(), space, threads, progress)) {
+      scan(new SourceScan(target, loaders.getFirst(), unordered, threads, progress));
       progress.begin("building indexes", unordered.count());
       for (int tree = 0; tree < loaders.size(); tree++) {
         unordered.drain(tree, this::appendOrInsert);
@@ -85,25 +93,15 @@ public final class OnlineBuild implements AutoCloseable {
     }
   }
 
-  private void scan(SortedRecords unordered) {
-    boolean appendsRows = target.followsSourceOrder(0);
-    BuildTarget.Sink sink =
-        (tree, key, value) -> {
-          if (!(tree == 0 && appendsRows && loaders.getFirst().append(key, value))) {
-            unordered.add(tree, key, value);
-          }
-        };
+  private void scan(SourceScan scan) {
     progress.begin("reading rows", source.rowCountEstimate());
-    long count = 0;
+    reader.beginParallelReads();
     try (RowCursor rows =
         source.scan(reader, target.sourceOrder(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
-      for (Row row = rows.next(); row != null; row = rows.next()) {
-        target.records(row, sink);
-        count++;
-        progress.step();
-      }
+      target.countRows(scan.run(rows));
+    } finally {
+      reader.endParallelReads();
     }
-    target.countRows(count);
   }
 
   private void appendOrInsert(int tree, byte[] key, byte[] value) {
@@ -132,7 +130,8 @@ public final class OnlineBuild implements AutoCloseable {
     openReader();
     SortSpace half = new SortSpace(space.files(), space.memoryBytes() / 2);
     try (ExternalSorter keys = half.newSorter(1, progress);
-        SortedRecords added = new SortedRecords(loaders.size(), half, progress)) {
+        BuildThreads threads = new BuildThreads(1, progress, workerTasks);
+        SortedRecords added = new SortedRecords(loaders.size(), half, threads, progress)) {
       progress.begin("reading the row log", rowLog.endedRecords() - seenBefore);
       collectChangedKeys(older.snapshot(), keys);
       if (keys.count() == 0) {
@@ -185,7 +184,7 @@ public final class OnlineBuild implements AutoCloseable {
     }
     for (TreeRecord record : after) {
       if (Collections.binarySearch(before, record) < 0) {
-        added.add(record.tree, record.key, record.value);
+        added.collect(sink -> sink.accept(record.tree, record.key, record.value));
       }
     }
   }

@@ -51,6 +51,12 @@ public interface Client {
     phase.accept(wantedSortBytes);
   }
 
+  /** Runs a part of such a phase on the calling worker, within the same limits. Thread-safe. */
+  @Internal
+  default void runBuildTask(Runnable task) {
+    task.run();
+  }
+
   /** Runs often during such a phase, while no page is latched. It may wait for a processor. */
   @Internal
   default void buildContinues() {}

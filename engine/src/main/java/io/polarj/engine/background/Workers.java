@@ -43,6 +43,11 @@ public final class Workers implements AutoCloseable {
 
   /** After a failure it starts no more tasks, waits for the running ones and throws the failure. */
   public <T> void forEach(List<T> tasks, Consumer<T> action) {
+    forEach(tasks, action, () -> {});
+  }
+
+  /** The caller runs {@code first} while the workers begin. */
+  public <T> void forEach(List<T> tasks, Consumer<T> action, Runnable first) {
     AtomicInteger next = new AtomicInteger();
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     Semaphore finished = new Semaphore(0);
@@ -65,10 +70,12 @@ public final class Workers implements AutoCloseable {
       for (; running < Math.min(threads, tasks.size()); running++) {
         helpers.execute(work);
       }
-    } finally {
-      work.run();
-      finished.acquireUninterruptibly(running);
+      first.run();
+    } catch (RuntimeException | Error e) {
+      failure.compareAndSet(null, e);
     }
+    work.run();
+    finished.acquireUninterruptibly(running);
     if (failure.get() instanceof RuntimeException e) {
       throw e;
     }

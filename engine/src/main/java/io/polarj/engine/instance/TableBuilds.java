@@ -78,7 +78,8 @@ final class TableBuilds implements AutoCloseable {
     this.transactions = transactions;
     this.statement = statement;
     this.space = space;
-    progress = new BuildProgress(statement.owner()::waitState, this::checkMayContinue);
+    progress =
+        new BuildProgress(statement.owner()::waitState, this::checkMayContinue, this::takeTurn);
   }
 
   private void checkMayContinue() {
@@ -86,10 +87,21 @@ final class TableBuilds implements AutoCloseable {
     if (quiet != null) {
       quiet.checkNotCancelled();
     }
+    kernel.throttle().awaitSpaceToBegin();
+  }
+
+  private void takeTurn() {
     if (statement.client() != null && !catchingUp) {
       statement.client().buildContinues();
     }
-    kernel.throttle().awaitSpaceToBegin();
+  }
+
+  private void runOnWorker(Runnable task) {
+    if (statement.client() == null) {
+      task.run();
+    } else {
+      statement.client().runBuildTask(task);
+    }
   }
 
   private void run(Consumer<SortSpace> phase) {
@@ -126,7 +138,8 @@ final class TableBuilds implements AutoCloseable {
       statement.lock(List.of(change.oldName()), MetadataMode.SHARED_NO_WRITE);
     }
     OnlineBuild build =
-        new OnlineBuild(target, new RowLog(transactions), this::openSnapshot, progress);
+        new OnlineBuild(
+            target, new RowLog(transactions), this::openSnapshot, progress, this::runOnWorker);
     online.put(change, build);
     if (quiet != null) {
       quiet.history().cover(build, target.source().data(), progress);

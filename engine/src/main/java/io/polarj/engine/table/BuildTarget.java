@@ -16,7 +16,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The trees that DDL fills, and the records that each row of the source table has in them. The
- * records carry transaction id 0, which every snapshot sees. Not thread-safe.
+ * records carry transaction id 0, which every snapshot sees. Thread-safe, except for the conversion
+ * of a copy.
  */
 public final class BuildTarget {
   private static final byte[] ENTRY = Version.entry(0, 0);
@@ -26,6 +27,9 @@ public final class BuildTarget {
   public interface Sink {
     void accept(int tree, byte[] key, byte[] value);
   }
+
+  /** A row of a copy, with its hidden key or 0. */
+  public record Values(Object[] columns, long rowId) {}
 
   private final EngineTable source;
   private final EngineTable target;
@@ -91,21 +95,32 @@ public final class BuildTarget {
 
   /** Produces the records of a source row, ordered by tree and key. */
   public void records(Row row, Sink sink) {
-    long rowId = rowId(row);
-    if (conversion == null) {
-      entries(0, row::get, rowId, sink);
-      return;
+    if (copies()) {
+      records(convert(decode(row)), sink);
+    } else {
+      entries(0, row::get, storedRowId(row), sink);
     }
-    Object[] values = conversion.apply(row.toArray());
-    TableData table = target.data();
-    sink.accept(
-        0,
-        table.clustered().codec().encode(values, rowId),
-        table.rows().encode(values, Version.HEADER));
-    entries(1, column -> values[column], rowId, sink);
   }
 
-  private long rowId(Row row) {
+  public boolean copies() {
+    return conversion != null;
+  }
+
+  /** The first of a copy's three steps. */
+  public Values decode(Row row) {
+    return new Values(row.toArray(), storedRowId(row));
+  }
+
+  private long storedRowId(Row row) {
+    return source.data().hiddenKey() ? (Long) row.get(row.columns()) : 0;
+  }
+
+  /** The second step, which must see the rows in their order, on the statement's thread. */
+  public Values convert(Values row) {
+    return new Values(conversion.apply(row.columns), newRowId(row.rowId));
+  }
+
+  private long newRowId(long storedId) {
     TableData table = target.data();
     if (!table.hiddenKey()) {
       return 0;
@@ -113,11 +128,19 @@ public final class BuildTarget {
     if (!source.data().hiddenKey()) {
       return table.nextRowId();
     }
-    long rowId = (Long) row.get(row.columns());
-    if (conversion != null) {
-      table.counters().nextRowId.accumulateAndGet(rowId + 1, Math::max);
-    }
-    return rowId;
+    table.counters().nextRowId.accumulateAndGet(storedId + 1, Math::max);
+    return storedId;
+  }
+
+  /** The third step. */
+  public void records(Values converted, Sink sink) {
+    Object[] values = converted.columns;
+    TableData table = target.data();
+    sink.accept(
+        0,
+        table.clustered().codec().encode(values, converted.rowId),
+        table.rows().encode(values, Version.HEADER));
+    entries(1, column -> values[column], converted.rowId, sink);
   }
 
   private void entries(int firstTree, IntFunction<Object> row, long rowId, Sink sink) {

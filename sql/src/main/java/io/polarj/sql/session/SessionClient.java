@@ -84,6 +84,15 @@ record SessionClient(Session session) implements Client {
   }
 
   @Override
+  public void runBuildTask(Runnable task) {
+    if (session.writes().replicating()) {
+      task.run();
+    } else {
+      StoredRowMemory.run(session.memory(), task);
+    }
+  }
+
+  @Override
   public void buildContinues() {
     session.checkInterrupted();
   }

@@ -1,0 +1,164 @@
+package io.polarj.engine.alter;
+
+import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.table.BuildTarget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Turns the rows of a scan into records, on all of a build's threads. It works in waves over the
+ * next parts of the scan. What must see the rows in order runs on the statement's thread: a copy's
+ * conversion, and the appends to its clustered tree. Used once.
+ */
+@NullMarked
+final class SourceScan {
+  /** A copy buffers this much of each part. An ordinary part fits. */
+  private static final long BUFFER_BYTES = SortSpace.MIN_BYTES_PER_THREAD;
+
+  /** Every thread could hold such a row, so one thread continues alone. */
+  private static final long LONG_ROW_BYTES = 1 << 20;
+
+  private record Encoded(byte[] key, byte[] value) {}
+
+  private final BuildTarget target;
+  private final TreeLoader firstTree;
+  private final SortedRecords unordered;
+  private final BuildThreads threads;
+  private final BuildProgress progress;
+  private final boolean appendsRows;
+  private final List<Part> parts = new ArrayList<>();
+  private final List<Encoded> unappended = new ArrayList<>();
+  private volatile boolean longRows;
+  private long rows;
+
+  SourceScan(
+      BuildTarget target,
+      TreeLoader firstTree,
+      SortedRecords unordered,
+      BuildThreads threads,
+      BuildProgress progress) {
+    this.target = target;
+    this.firstTree = firstTree;
+    this.unordered = unordered;
+    this.threads = threads;
+    this.progress = progress;
+    appendsRows = target.followsSourceOrder(0);
+  }
+
+  /** Returns the number of rows. */
+  long run(RowCursor scan) {
+    int maxWidth = threads.count() * (target.copies() ? 1 : 4);
+    boolean more = true;
+    try {
+      for (int width = 1;
+          more || !parts.isEmpty();
+          width = longRows ? 1 : Math.min(2 * width, maxWidth)) {
+        while (more && parts.size() < width) {
+          Supplier<RowCursor> part = scan.splitOff();
+          more = part != null;
+          parts.add(new Part(part == null ? scan : part.get()));
+        }
+        wave(List.copyOf(parts.subList(0, Math.min(width, parts.size()))));
+      }
+      appendRows();
+      return rows;
+    } finally {
+      parts.forEach(part -> part.cursor.close());
+    }
+  }
+
+  private void wave(List<Part> wave) {
+    threads.forEach(wave, Part::read, this::appendRows);
+    // The rows of a later part must wait until an unfinished one has ended.
+    int finished = (int) wave.stream().takeWhile(part -> part.finished).count();
+    if (target.copies()) {
+      List<Part> ready = wave.subList(0, Math.min(finished + 1, wave.size()));
+      ready.forEach(Part::convert);
+      threads.forEach(ready, Part::encode);
+      for (Part part : ready) {
+        unappended.addAll(part.clustered);
+        part.clustered.clear();
+      }
+    }
+    for (Part part : wave.subList(0, finished)) {
+      rows += part.count;
+      parts.removeFirst().cursor.close();
+    }
+  }
+
+  private void appendRows() {
+    for (Encoded row : unappended) {
+      if (!firstTree.append(row.key, row.value)) {
+        unordered.collect(sink -> sink.accept(0, row.key, row.value));
+      }
+      progress.check();
+    }
+    unappended.clear();
+  }
+
+  /** A key range of the scan. One thread at a time works on it. */
+  private final class Part {
+    final RowCursor cursor;
+    final List<BuildTarget.Values> buffer = new ArrayList<>();
+    final List<Encoded> clustered = new ArrayList<>();
+    long bufferedBytes;
+    long count;
+    boolean finished;
+
+    Part(RowCursor cursor) {
+      this.cursor = cursor;
+    }
+
+    void read() {
+      unordered.collect(sink -> {
+        while (!finished && bufferedBytes < BUFFER_BYTES) {
+          Row row = cursor.next();
+          finished = row == null;
+          if (row != null) {
+            take(row, sink);
+          }
+        }
+      });
+    }
+
+    private void take(Row row, BuildTarget.Sink sink) {
+      if (row.heapBytes() > LONG_ROW_BYTES) {
+        longRows = true;
+      }
+      if (target.copies()) {
+        buffer.add(target.decode(row));
+        bufferedBytes += row.heapBytes();
+      } else {
+        target.records(row, sink);
+      }
+      count++;
+      progress.step();
+    }
+
+    void convert() {
+      buffer.replaceAll(values -> {
+        progress.check();
+        return target.convert(values);
+      });
+    }
+
+    void encode() {
+      unordered.collect(sorted -> {
+        BuildTarget.Sink sink =
+            (tree, key, value) -> {
+              if (tree == 0 && appendsRows) {
+                clustered.add(new Encoded(key, value));
+              } else {
+                sorted.accept(tree, key, value);
+              }
+            };
+        buffer.forEach(values -> target.records(values, sink));
+      });
+      buffer.clear();
+      bufferedBytes = 0;
+    }
+  }
+}
