@@ -23,6 +23,8 @@ public final class ProcessMeter {
   /** USER_HZ is 100 on all supported architectures. */
   private static final long NANOS_PER_TICK = 10_000_000;
 
+  private static final int NAME_LENGTH = 15;
+
   private static final Pattern NUMBERS = Pattern.compile("[-#_ ]*(?<![A-Z])\\d+|[-#_ ]+$");
 
   private final Path directory;
@@ -50,11 +52,18 @@ public final class ProcessMeter {
     return words.get(main + (words.get(main + 1).equals("role") ? 2 : 1));
   }
 
+  /** The name under which a thread is counted: as the kernel truncates it, and without numbers. */
+  public static String threadName(String name) {
+    return NUMBERS
+        .matcher(name.substring(0, Math.min(name.length(), NAME_LENGTH)).strip())
+        .replaceAll("");
+  }
+
   public void sample() throws IOException {
     try (DirectoryStream<Path> tasks = Files.newDirectoryStream(directory.resolve("task"))) {
       for (Path task : tasks) {
         try {
-          String name = NUMBERS.matcher(read(task.resolve("comm")).strip()).replaceAll("");
+          String name = threadName(read(task.resolve("comm")));
           String[] counts = read(task.resolve("schedstat")).strip().split(" ", -1);
           threads.put(
               task,

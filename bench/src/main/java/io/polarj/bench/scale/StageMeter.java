@@ -1,11 +1,13 @@
 package io.polarj.bench.scale;
 
 import io.polarj.bench.process.ProcessMeter;
+import io.polarj.engine.background.Workers;
 import io.polarj.testbed.site.ProcessProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -21,6 +23,9 @@ final class StageMeter {
   /** The threads whose number grows with the clients or the cores. Linux truncates the names. */
   private static final Pattern POOLS =
       Pattern.compile("mysql.*|.*-work.*|GC Thread|G1 .*|C[12] Compiler.*|JFR .*|Attach .*");
+
+  /** The work under this class would spread over further cores, so it is not serial. */
+  private static final String WORKERS = Workers.class.getName();
 
   private static final Pattern COMPILERS = Pattern.compile("C[12] Compiler.*");
 
@@ -77,6 +82,8 @@ final class StageMeter {
     Map<String, Long> instances = probe.liveInstances();
     CriticalSections sections = new CriticalSections();
     Map<String, Long> locked = new HashMap<>();
+    Map<String, Long> byThread = new HashMap<>();
+    Map<String, Long> shared = new HashMap<>();
     long samples = 0;
     try (RecordingFile file = new RecordingFile(recording)) {
       while (file.hasMoreEvents()) {
@@ -84,7 +91,13 @@ final class StageMeter {
         if (sample.getEventType().getName().equals("jdk.CPUTimeSample")
             && sample.getStackTrace() != null) {
           samples++;
-          sample.getStackTrace().getFrames().stream()
+          List<RecordedFrame> frames = sample.getStackTrace().getFrames();
+          List<RecordedFrame> serial =
+              frames.stream().takeWhile(frame -> !className(frame).equals(WORKERS)).toList();
+          String thread = "thread " + ProcessMeter.threadName(sample.getThread().getOSName());
+          byThread.merge(thread, 1L, Long::sum);
+          shared.merge(thread, serial.size() < frames.size() ? 1L : 0, Long::sum);
+          serial.stream()
               .filter(frame -> instances.getOrDefault(className(frame), 0L) == 1)
               .filter(frame -> isLocked(frame, sections))
               .map(StageMeter::className)
@@ -97,6 +110,9 @@ final class StageMeter {
       throw new IOException("the flight recorder has taken no CPU-time sample; it needs Linux");
     }
     Map<String, Long> stages = new TreeMap<>(threads.stageNanos);
+    shared.forEach((thread, count) ->
+        stages.computeIfPresent(
+            thread, (_, nanos) -> nanos - nanos * count / byThread.get(thread)));
     for (Map.Entry<String, Long> lock : locked.entrySet()) {
       String name = lock.getKey().substring(lock.getKey().lastIndexOf('.') + 1);
       stages.put("lock " + name, threads.cpuNanos * lock.getValue() / samples);

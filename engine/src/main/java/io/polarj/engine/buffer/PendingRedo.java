@@ -110,27 +110,30 @@ public final class PendingRedo implements AutoCloseable {
   }
 
   /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
-  public synchronized void add(RedoGroup group, GroupSections sections) {
-    if (segments.isEmpty() || !segments.getLast().accepts(group)) {
-      append(new RedoSegment(memory, group.startLsn()));
-    }
-    RedoSegment segment = segments.getLast();
-    int start = segment.append(group.bytes());
-    for (int i = 0; i < sections.pages(); i++) {
-      long pageId = sections.pageId(i);
-      segment.link(pageId, start + sections.offset(i));
-      pages.add(pageId);
+  public void add(RedoGroup group) {
+    GroupSections sections = new GroupSections();
+    sections.add(group);
+    add(sections);
+  }
+
+  /** Searches find all of the groups or none. */
+  public synchronized void add(GroupSections sections) {
+    for (int number = 0; number < sections.groups().size(); number++) {
+      RedoGroup group = sections.groups().get(number);
+      if (segments.isEmpty() || !segments.getLast().accepts(group)) {
+        append(new RedoSegment(memory, group.startLsn()));
+      }
+      RedoSegment segment = segments.getLast();
+      int start = segment.append(group.bytes());
+      for (int i = sections.firstPage(number); i < sections.firstPage(number + 1); i++) {
+        segment.link(sections.pageId(i), start + sections.offset(i));
+        pages.add(sections.pageId(i));
+      }
     }
     if (empty && pages.size() > 0) {
       empty = false;
     }
-    endLsn = group.endLsn();
-  }
-
-  public void add(RedoGroup group) {
-    GroupSections sections = new GroupSections();
-    sections.parse(group);
-    add(group, sections);
+    endLsn = sections.groups().getLast().endLsn();
   }
 
   private synchronized void append(RedoSegment segment) {

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Consecutive redo groups in one block of memory, with a hash index from page id to changes.
@@ -214,8 +215,8 @@ final class RedoSegment {
             link -> link < BUCKETS && isAbove(link, floorLsn),
             link -> link + LINK_BYTES)
         .mapToLong(this::pageId)
+        .filter(new LongHashSet()::add)
         .sorted()
-        .distinct()
         .toArray();
   }
 

@@ -56,6 +56,7 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
   private final GroupApplier applier;
   private final Checkpoint start;
   private final AtomicLong futurePageReads = new AtomicLong();
+  private long readLsn;
   private volatile long appliedLsn;
   private volatile Timelines timelines;
 
@@ -114,7 +115,8 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
                 listener.applied(pageId, ops, offset, length);
               }
             });
-    appliedLsn = checkpoint.lsn();
+    readLsn = checkpoint.lsn();
+    appliedLsn = readLsn;
     pool.onRead(pageLsn -> {
       if (pageLsn > appliedLsn) {
         futurePageReads.incrementAndGet();
@@ -171,10 +173,15 @@ public final class ReplicaKernel implements PageStore, MtrSource, ReplicaRedo, A
    */
   public synchronized long applyTo(long durableLsn) {
     for (RedoGroup group; (group = next(durableLsn)) != null; ) {
-      Invariant.check(group.startLsn() == appliedLsn, "R1", "redo must be applied without gaps");
-      applier.apply(group);
-      appliedLsn = group.endLsn();
+      Invariant.check(group.startLsn() == readLsn, "R1", "redo must be applied without gaps");
+      readLsn = group.endLsn();
+      if (applier.add(group)) {
+        applier.applyRun();
+        appliedLsn = readLsn;
+      }
     }
+    applier.applyRun();
+    appliedLsn = readLsn;
     replay.wakeIfDue();
     return appliedLsn;
   }

@@ -54,12 +54,15 @@ public final class AppliedRedo {
     this.pending = pending;
   }
 
-  /** Adds the next group of the log. Throws {@code StorageFailure} if it cannot be spilled. */
-  synchronized void add(RedoGroup group, GroupSections sections) {
-    pending.add(group, sections);
-    for (int i = 0; i < sections.pages(); i++) {
-      lastChanges.put(PageId.space(sections.pageId(i)), group.endLsn());
+  /** Adds the next groups of the log. Throws {@code StorageFailure} if they cannot be spilled. */
+  synchronized void add(GroupSections sections) {
+    pending.add(sections);
+    for (int number = 0; number < sections.groups().size(); number++) {
+      for (int i = sections.firstPage(number); i < sections.firstPage(number + 1); i++) {
+        lastChanges.put(PageId.space(sections.pageId(i)), sections.groups().get(number).endLsn());
+      }
     }
+    RedoGroup group = sections.groups().getLast();
     for (int i = 0; i < sections.records(); i++) {
       summarize(
           new Logical(

@@ -12,13 +12,17 @@ import java.util.concurrent.locks.StampedLock;
 /**
  * Applies redo groups on a replica, in LSN order. Not thread-safe.
  *
- * <p>A group becomes visible at once for all of its pages, when it is added to the pending redo.
- * The pages themselves change later ({@link CachedPageReplay}). The watches of those pages then
- * fire, and finally the listener receives the group's logical records.
+ * <p>It takes them in runs, which end with the first group that has logical records. A run becomes
+ * visible at once for all of its pages, when it is added to the pending redo. The pages themselves
+ * change later ({@link CachedPageReplay}). The watches of those pages then fire, and finally the
+ * listener receives the operations and the logical records.
  *
  * <p>Only a change of an LSM tree's shape waits for readers, namely for that of its manifest (R4).
  */
 public final class GroupApplier {
+  /** Each run takes locks, and thereby waits for the processor's pending writes to memory. */
+  private static final int MAX_RUN_GROUPS = 64;
+
   private final CachedPageReplay replay;
   private final AppliedRedo applied;
   private final TreeLatches treeLatches;
@@ -39,15 +43,38 @@ public final class GroupApplier {
     this.listener = listener;
   }
 
-  public void apply(RedoGroup group) {
-    sections.parse(group);
-    StampedLock manifest = manifestLatch(group.startLsn());
+  /** Adds the next group to the run. Returns whether {@link #applyRun} must follow. */
+  public boolean add(RedoGroup group) {
+    sections.add(group);
+    return sections.records() > 0 || sections.groups().size() == MAX_RUN_GROUPS;
+  }
+
+  public void applyRun() {
+    if (sections.groups().isEmpty()) {
+      return;
+    }
+    RedoGroup last = sections.groups().getLast();
+    makeVisible(last);
+    for (int number = 0; number < sections.groups().size(); number++) {
+      byte[] bytes = sections.groups().get(number).bytes();
+      for (int i = sections.firstPage(number); i < sections.firstPage(number + 1); i++) {
+        listener.applied(sections.pageId(i), bytes, sections.offset(i), sections.length(i));
+      }
+    }
+    for (int i = 0; i < sections.records(); i++) {
+      listener.logical(last.startLsn(), last.endLsn(), sections.type(i), sections.payload(i));
+    }
+    sections.clear();
+  }
+
+  private void makeVisible(RedoGroup last) {
+    StampedLock manifest = manifestLatch(last.startLsn());
     long stamp = manifest == null ? 0 : manifest.writeLock();
     try {
       for (int i = 0; i < sections.pages(); i++) {
-        replay.willChange(sections.pageId(i), group.endLsn());
+        replay.willChange(sections.pageId(i), last.endLsn());
       }
-      applied.add(group, sections);
+      applied.add(sections);
       for (int i = 0; i < sections.pages(); i++) {
         watches.changed(sections.pageId(i));
       }
@@ -56,15 +83,9 @@ public final class GroupApplier {
         manifest.unlockWrite(stamp);
       }
     }
-    for (int i = 0; i < sections.pages(); i++) {
-      listener.applied(sections.pageId(i), group.bytes(), sections.offset(i), sections.length(i));
-    }
-    for (int i = 0; i < sections.records(); i++) {
-      listener.logical(group.startLsn(), group.endLsn(), sections.type(i), sections.payload(i));
-    }
   }
 
-  /** Null unless the group changes the shape of an LSM tree. */
+  /** Null unless the run changes the shape of an LSM tree. */
   private StampedLock manifestLatch(long lsn) {
     for (int i = 0; i < sections.records(); i++) {
       if (LogicalType.of(sections.type(i), lsn) == LogicalType.LSM_SHAPE) {

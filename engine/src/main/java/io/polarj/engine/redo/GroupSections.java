@@ -6,23 +6,40 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.NullMarked;
 
-/** The sections of the group that was parsed last, in reused lists. Not thread-safe. */
+/** The sections of consecutive groups, in lists that are reused. Not thread-safe. */
 @NullMarked
 public final class GroupSections implements RedoGroup.Visitor {
+  private final List<RedoGroup> groups = new ArrayList<>();
+
+  /** For each group, the number of page sections up to its end. */
+  private final IntArrayList pageEnds = new IntArrayList();
+
   private final LongArrayList pageIds = new LongArrayList();
   private final IntArrayList offsets = new IntArrayList();
   private final IntArrayList lengths = new IntArrayList();
   private final IntArrayList types = new IntArrayList();
   private final List<byte[]> payloads = new ArrayList<>();
 
-  /** Throws {@code Corruption} for a malformed group. */
-  public void parse(RedoGroup group) {
+  /**
+   * Only the last group may have logical records. Throws {@code Corruption} for a malformed group.
+   */
+  public void add(RedoGroup group) {
+    if (records() > 0) {
+      throw new IllegalStateException("a group follows one with logical records");
+    }
+    group.visit(this);
+    groups.add(group);
+    pageEnds.addInt(pageIds.size());
+  }
+
+  public void clear() {
+    groups.clear();
+    pageEnds.clear();
     pageIds.clear();
     offsets.clear();
     lengths.clear();
     types.clear();
     payloads.clear();
-    group.visit(this);
   }
 
   @Override
@@ -43,6 +60,16 @@ public final class GroupSections implements RedoGroup.Visitor {
     // Only replicas before release 0.7 latch the tree.
   }
 
+  public List<RedoGroup> groups() {
+    return groups;
+  }
+
+  /** The index of a group's first page section. For one past the last group, that of none. */
+  public int firstPage(int group) {
+    return group == 0 ? 0 : pageEnds.getInt(group - 1);
+  }
+
+  /** The number of page sections. */
   public int pages() {
     return pageIds.size();
   }
@@ -51,7 +78,7 @@ public final class GroupSections implements RedoGroup.Visitor {
     return pageIds.getLong(index);
   }
 
-  /** Where the page's operations begin in the group. */
+  /** Where the page's operations begin in their group. */
   public int offset(int index) {
     return offsets.getInt(index);
   }
