@@ -60,4 +60,8 @@ public interface Client {
   /** Runs often during such a phase, while no page is latched. It may wait for a processor. */
   @Internal
   default void buildContinues() {}
+
+  /** Precedes each lasting effect of DDL. It throws if the statement must have none. */
+  @Internal
+  default void beforeDdlCommit() {}
 }

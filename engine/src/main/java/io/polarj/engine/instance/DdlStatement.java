@@ -83,6 +83,12 @@ final class DdlStatement implements AutoCloseable {
     }
   }
 
+  void beforeCommit() {
+    if (client() != null) {
+      client().beforeDdlCommit();
+    }
+  }
+
   /** Runs a phase that reads a table and sorts nothing. */
   void runScan(Runnable phase) {
     runBuild(0, _ -> phase.run());

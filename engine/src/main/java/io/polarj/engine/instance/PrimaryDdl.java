@@ -179,6 +179,7 @@ public final class PrimaryDdl implements DdlEngine {
 
   /** Changes the dictionary and returns when the change is durable and visible. */
   <T> T commit(DdlStatement statement, Supplier<T> work) {
+    statement.beforeCommit();
     T result;
     long lsn;
     synchronized (dictionaryLock) {
@@ -563,6 +564,7 @@ public final class PrimaryDdl implements DdlEngine {
                 : new TableContents(tables.of(require(name.schema(), name.table())).data());
         return new ObservedContents(contents, builds.progress(), statement::runScan);
       });
+      statement.beforeCommit(); // Here, because a refusal must release the builds.
       statement.lock(names, MetadataMode.EXCLUSIVE);
       prepared.values().forEach(PreparedTable::adjustCounter);
       prepared.values().forEach(table -> table.adjustFloors(dictionary.floors()));

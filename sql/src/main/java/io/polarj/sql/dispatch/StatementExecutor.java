@@ -248,7 +248,9 @@ public final class StatementExecutor {
     }
     session.audit().runs(statement, outline, parameters, session.currentSchema());
     new Authorizer(session).check(statement);
-    if (mayHaveSideEffect(statement)) {
+    boolean builds = mayBuild(statement) && !session.inStoredProgram();
+    session.placement().postponeSideEffect(builds);
+    if (!builds && mayHaveSideEffect(statement)) {
       session.placement().beforeSideEffect();
     }
     CatalogLimit.check(statement, session);
@@ -308,6 +310,11 @@ public final class StatementExecutor {
   /** Returns the storage for a cursor, which the caller must close. */
   public RowQueue newCursorRows() {
     return engine.newCursorRows(session);
+  }
+
+  /** These can run for hours, and have no effect until the engine is about to commit them. */
+  private static boolean mayBuild(Statement statement) {
+    return statement instanceof Statement.AlterTable || statement instanceof Statement.CreateIndex;
   }
 
   /** A statement that a replica may try announces its side effects when it reaches them. */

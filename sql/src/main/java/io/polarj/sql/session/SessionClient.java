@@ -1,6 +1,7 @@
 package io.polarj.sql.session;
 
 import io.polarj.engine.api.Client;
+import io.polarj.sql.error.SqlError;
 import io.polarj.sql.lex.LexerOptions;
 import io.polarj.sql.memory.Allocation;
 import io.polarj.sql.memory.ConnectionMemory;
@@ -95,5 +96,13 @@ record SessionClient(Session session) implements Client {
   @Override
   public void buildContinues() {
     session.checkInterrupted();
+    if (session.placement().move().endsQueueing()) {
+      throw SqlError.QUERY_INTERRUPTED.with();
+    }
+  }
+
+  @Override
+  public void beforeDdlCommit() {
+    session.placement().beforeDdlCommit();
   }
 }

@@ -24,10 +24,11 @@ public final class SessionDdl {
   /** Runs a DDL statement under metadata locks on the names and returns its affected rows. */
   public long run(List<ObjectName> names, boolean exclusive, LongSupplier ddl) {
     names.forEach(name -> session.schemas().requireWritable(name.schema()));
-    session.placement().effects().beforeSideEffect();
+    session.placement().beforeDdl();
     long start = System.nanoTime();
     long beforeLsn = session.consistency().visibleLsn();
     long affected = runLocked(names, exclusive, ddl);
+    session.placement().beforeDdlCommit(); // The binary log records even DDL that changes nothing.
     session.consistency().committedAfter(beforeLsn);
     RecentStatements.Execution execution =
         new RecentStatements.Execution(

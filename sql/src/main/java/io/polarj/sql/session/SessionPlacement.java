@@ -58,6 +58,7 @@ public final class SessionPlacement implements PrimaryRouting {
   private boolean startedInTransaction;
   private boolean declinesReports;
   private boolean restricted;
+  private boolean sideEffectPostponed;
   private long effectCount;
   private CommandEffects effects = CommandEffects.UNOBSERVED;
   private LogPosition observed = LogPosition.NONE;
@@ -124,6 +125,24 @@ public final class SessionPlacement implements PrimaryRouting {
     effects.beforeSideEffect();
   }
 
+  /** Sets whether the statement announces its effect only with {@link #beforeDdlCommit}. */
+  public void postponeSideEffect(boolean value) {
+    sideEffectPostponed = value;
+  }
+
+  void beforeDdl() {
+    if (!sideEffectPostponed) {
+      effects.beforeSideEffect();
+    }
+  }
+
+  void beforeDdlCommit() {
+    if (sideEffectPostponed) {
+      sideEffectPostponed = false;
+      beforeSideEffect();
+    }
+  }
+
   /** {@code point} refers to the innermost statement. */
   void beforeCommit(Transaction transaction, CommitPoint point) {
     move.pin();
@@ -142,6 +161,7 @@ public final class SessionPlacement implements PrimaryRouting {
   }
 
   void statementStarted() {
+    sideEffectPostponed = false;
     startedInTransaction = mode != Mode.DIRECT && holdsNode();
     if (session.inStoredProgram()) {
       move.pin(); // A failed CALL keeps the effects of its earlier statements.

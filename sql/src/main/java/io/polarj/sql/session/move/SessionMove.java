@@ -100,8 +100,8 @@ public final class SessionMove {
   }
 
   /**
-   * Like {@link #endsWait}, for a statement that waits for its turn to begin. It leaves as soon as
-   * its session could, or else the drain would last until the whole queue has run.
+   * Like {@link #endsWait}, for a statement that waits for its turn or builds an index. It leaves
+   * as soon as its session could, or else the drain would last until all of that has run.
    */
   public boolean endsQueueing() {
     DrainPhase seen = phase;
