@@ -69,12 +69,12 @@ public final class Flusher implements AutoCloseable {
   /** How long recovery may pause before the LSN, if it last paused at that end of the log. */
   public long recoveryPauseNanos(long lsn, long pausedAtLsn) {
     long newest = log.newestLsn();
-    return pace.recoveryPauseNanos(newest - lsn, newest - pausedAtLsn);
+    return overdue(lsn) ? 0 : pace.recoveryPauseNanos(newest - lsn, newest - pausedAtLsn);
   }
 
   /** Whether a page that was dirtied at this LSN must be written at full speed. */
   public boolean overdue(long lsn) {
-    return lsn < pace.overdueBelow(log.newestLsn());
+    return lsn < Math.max(requestedLsn, pace.overdueBelow(log.newestLsn()));
   }
 
   /** Begins flushing now instead of at the next tick. */

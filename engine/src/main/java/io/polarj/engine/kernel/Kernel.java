@@ -41,6 +41,7 @@ import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -57,6 +58,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Kernel implements PageStore, MtrSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
+
+  /**
+   * Recovery normally yields to the writers. Primaries that change often would then never advance
+   * the checkpoint, from which each former one must replay to rejoin.
+   */
+  private static final long MAX_INHERITED_AGAIN_BYTES = 1 << 20;
 
   private final PageSource pages;
   private final Tablespaces tablespaces;
@@ -193,6 +200,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             this::innerMtr);
     flusher =
         new Flusher(pool, cleaner, log, settings.maxCheckpointAgeBytes(), settings.dirtyPercent());
+    if (unflushedByPredecessor(checkpoint) > MAX_INHERITED_AGAIN_BYTES) {
+      flusher.requestBelow(recoveredLsn);
+    }
     checkpointer =
         new Checkpointer(
             storage.volume(),
@@ -215,6 +225,13 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     spaces = new Spaces(tablespaces, allocator, pool, log, throttle, this::innerMtr);
     spaceMaintenance =
         new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer, log.threads());
+  }
+
+  /** The redo that the previous primary had itself inherited, and has left to this one. */
+  private static long unflushedByPredecessor(Checkpoint checkpoint) {
+    Timelines all = checkpoint.timelines();
+    List<Timelines.Timeline> earlier = all.upTo(all.current().forkLsn()).entries();
+    return earlier.isEmpty() ? 0 : earlier.getLast().forkLsn() - checkpoint.lsn();
   }
 
   public RedoLog redo() {

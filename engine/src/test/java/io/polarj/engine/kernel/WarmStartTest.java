@@ -23,6 +23,7 @@ import io.polarj.pfs.file.PolarFile;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -107,6 +108,27 @@ final class WarmStartTest {
         assertThat(adopted.nextTransaction).isBetween(scanned.nextTransaction, nextTransaction);
       }
     }
+  }
+
+  @Test
+  void onlyRedoThatIsInheritedTwiceIsRecoveredWithoutAHeadStart() {
+    createSpace(new Random(1));
+    RandomPages pages = Objects.requireNonNull(spaces.get(FIRST_SPACE));
+    while (primary.redo().newestLsn() < 2 * REDO_FILE) {
+      pages.step(primary);
+    }
+
+    restartWithLongHeadStart();
+    assertThat(primary.pagesToRecover()).isPositive();
+    restartWithLongHeadStart();
+    await().atMost(Duration.ofMinutes(2)).until(() -> primary.pagesToRecover() == 0);
+  }
+
+  private void restartWithLongHeadStart() {
+    primary.redo().flush();
+    primary.abandon();
+    primary = open(volume, WarmStart.cold(), LogicalListener.NONE, flushBound);
+    primary.start(Duration.ofDays(1));
   }
 
   private void act(Random random, boolean mayCheckpoint) {
