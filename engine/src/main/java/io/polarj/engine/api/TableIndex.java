@@ -1,6 +1,7 @@
 package io.polarj.engine.api;
 
 import io.polarj.engine.schema.TableDef;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,10 +23,13 @@ public interface TableIndex {
     return schema + '\0' + name + '\0';
   }
 
-  /** Whether the prefix is a whole {@link #key}. */
+  /** The name, if the prefix is a whole {@link #key}. */
   @Internal
-  static boolean isKey(String prefix) {
-    return prefix.endsWith("\0") && prefix.indexOf('\0') < prefix.length() - 1;
+  static Optional<ObjectName> nameIn(String prefix) {
+    String[] parts = prefix.split("\0", -1);
+    return parts.length == 3 && parts[2].isEmpty()
+        ? Optional.of(new ObjectName(parts[0], parts[1]))
+        : Optional.empty();
   }
 
   /** Maps a name to the same text as every name that {@code equalsIgnoreCase} accepts. */

@@ -2,6 +2,7 @@ package io.polarj.engine.dictionary;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.CatalogObjects;
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
 import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.schema.Collation;
@@ -105,7 +106,7 @@ public final class CatalogCache implements Catalog {
 
   /** The table with the name, or null. */
   public StoredTable stored(String schema, String name) {
-    return having(() -> dictionary.nameRows().named(TableIndex.key(schema, name)))
+    return having(() -> dictionary.nameRows().named(new ObjectName(schema, name)))
         .table(schema, name);
   }
 
@@ -189,14 +190,19 @@ public final class CatalogCache implements Catalog {
 
   @Override
   public List<TableDef> tables(String schema) {
-    return complete().tables(schema).map(StoredTable::def).toList();
+    return having(() -> dictionary.nameRows().inSchema(schema))
+        .tables(schema)
+        .map(StoredTable::def)
+        .toList();
   }
 
   @Override
   public List<TableDef> find(TableIndex index, String prefix) {
+    Optional<ObjectName> parent =
+        TableIndex.nameIn(prefix).filter(_ -> index == Reference.byParent());
     CatalogView current =
-        index == Reference.byParent() && TableIndex.isKey(prefix)
-            ? having(() -> dictionary.nameRows().childrenOf(prefix))
+        parent.isPresent()
+            ? having(() -> dictionary.nameRows().childrenOf(parent.get()))
             : complete();
     return (current.hasIndex(index) ? current : buildIndex(index))
         .find(index, prefix)

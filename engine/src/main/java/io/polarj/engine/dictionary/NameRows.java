@@ -1,7 +1,7 @@
 package io.polarj.engine.dictionary;
 
+import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.Reference;
-import io.polarj.engine.api.TableIndex;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.TreeCursor;
 import io.polarj.engine.codec.KeyBounds;
@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The dictionary's index of table names, with which a node finds a table before it has read all
- * definitions. The rows are empty. A hash is the CRC32C of a {@link TableIndex#key}, so a row only
- * names a candidate.
+ * definitions. The rows are empty. A name is the u32 CRC32C of its schema and that of its table, so
+ * a row only names a candidate.
  *
  * <pre>
- * 'I'                       the mark: no DDL is unfinished, and the rows below are exact
- * 'I' 'N' u32 hash, u64 id  the table has that name
- * 'I' 'P' u32 hash, u64 id  the table has a foreign key to that name
- * 'I' 'C' u32 0, u64 id     the table is cold, so a backup must record its objects
+ * 'I'                    the mark: no DDL is unfinished, and the rows below are exact
+ * 'I' 'N' name, u64 id   the table has that name
+ * 'I' 'P' name, u64 id   the table has a foreign key to that name
+ * 'I' 'C' u64 0, u64 id  the table is cold, so a backup must record its objects
  * </pre>
  *
  * <p>DDL removes the mark first and restores it last. The rows of the tables that it does not
@@ -45,7 +45,9 @@ final class NameRows {
   private static final byte NAME = 'N';
   private static final byte PARENT = 'P';
   private static final byte COLD = 'C';
-  private static final int PREFIX_BYTES = 2 + Integer.BYTES;
+  private static final ObjectName NO_NAME = new ObjectName("", "");
+  private static final int SCHEMA_END = 2 + Integer.BYTES;
+  private static final int NAME_END = SCHEMA_END + Integer.BYTES;
   private static final byte[] EMPTY = {};
 
   private final BTree tree;
@@ -61,20 +63,24 @@ final class NameRows {
     return tree.get(MARK) != null;
   }
 
-  List<Long> named(String key) {
-    return candidates(NAME, key);
+  List<Long> named(ObjectName name) {
+    return candidates(NAME, name, NAME_END);
   }
 
-  List<Long> childrenOf(String parentKey) {
-    return candidates(PARENT, parentKey);
+  List<Long> inSchema(String schema) {
+    return candidates(NAME, ObjectName.ofSchema(schema), SCHEMA_END);
+  }
+
+  List<Long> childrenOf(ObjectName parent) {
+    return candidates(PARENT, parent, NAME_END);
   }
 
   List<Long> cold() {
-    return candidates(COLD, "");
+    return candidates(COLD, NO_NAME, NAME_END);
   }
 
-  private List<Long> candidates(byte kind, String key) {
-    byte[] prefix = Arrays.copyOf(row(kind, key, 0), PREFIX_BYTES);
+  private List<Long> candidates(byte kind, ObjectName name, int prefixBytes) {
+    byte[] prefix = Arrays.copyOf(row(kind, name, 0), prefixBytes);
     return rowsWith(prefix).stream().map(NameRows::tableId).toList();
   }
 
@@ -147,11 +153,12 @@ final class NameRows {
     TableDef def = table.def();
     List<byte[]> rows = new ArrayList<>();
     if (TableStorage.of(def).cold()) {
-      rows.add(row(COLD, "", def.id()));
+      rows.add(row(COLD, NO_NAME, def.id()));
     }
     if (PartitionName.of(def) == null) {
-      rows.add(row(NAME, TableIndex.key(def.schema(), def.name()), def.id()));
-      Reference.byParent().keys(def).forEach(key -> rows.add(row(PARENT, key, def.id())));
+      rows.add(row(NAME, ObjectName.of(def), def.id()));
+      Reference.declaredBy(Stream.of(def))
+          .forEach(key -> rows.add(row(PARENT, key.parent(), def.id())));
     }
     return rows.stream();
   }
@@ -162,16 +169,17 @@ final class NameRows {
     return sorted;
   }
 
-  private static byte[] row(byte kind, String key, long tableId) {
-    return ByteBuffer.allocate(PREFIX_BYTES + Long.BYTES)
+  private static byte[] row(byte kind, ObjectName name, long tableId) {
+    return ByteBuffer.allocate(NAME_END + Long.BYTES)
         .put(MARK)
         .put(kind)
-        .putInt(Hashes.crc32c(key.getBytes(StandardCharsets.UTF_8)))
+        .putInt(Hashes.crc32c(name.schema().getBytes(StandardCharsets.UTF_8)))
+        .putInt(Hashes.crc32c(name.table().getBytes(StandardCharsets.UTF_8)))
         .putLong(tableId)
         .array();
   }
 
   private static long tableId(byte[] row) {
-    return ByteBuffer.wrap(row).getLong(PREFIX_BYTES);
+    return ByteBuffer.wrap(row).getLong(NAME_END);
   }
 }

@@ -26,6 +26,7 @@ import io.polarj.platform.FormatLevel;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +98,31 @@ class LazyCatalogTest {
     assertThat(tablesReadByAStart()).isEqualTo(FIRST);
     fill(FIRST, 3 * FIRST);
     assertThat(tablesReadByAStart()).isEqualTo(FIRST);
+  }
+
+  /** Purge reads further tables, but on its own thread. */
+  private long pagesReadByAPrimarysStart() {
+    primary.kernel().flushAndCheckpoint();
+    FaultyFileSystem copy = files.afterPowerLoss(new Random(1));
+    Thread starter = Thread.currentThread();
+    AtomicLong reads = new AtomicLong();
+    copy.observeReads(_ -> reads.addAndGet(Thread.currentThread() == starter ? 1 : 0));
+    PrimaryEngine started = StoredDatabase.open(copy, CONFIG);
+    try {
+      assertThat(started.catalog().tables(SCHEMA)).hasSameSizeAs(NAMES);
+      return reads.get();
+    } finally {
+      started.abandon();
+    }
+  }
+
+  @Test
+  void primaryStartsAndListsASchemaWithoutReadingTheOthers() {
+    primary.raiseFormatLevel(FormatLevel.V0_7);
+    long few = pagesReadByAPrimarysStart();
+    fill(FIRST, 16 * FIRST);
+
+    assertThat(pagesReadByAPrimarysStart()).isLessThan(few + 10);
   }
 
   @Test
