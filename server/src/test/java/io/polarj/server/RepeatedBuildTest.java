@@ -30,7 +30,8 @@ final class RepeatedBuildTest {
       writer.run("BEGIN", "INSERT INTO t VALUES (2, 2)");
       CompletableFuture<String> build = builder.start(ddl);
       ProxiedCluster.await()
-          .until(() -> node.engine().status().counters().get("Table_locks_waited") > 0);
+          .until(
+              () -> node.engine().status().counters().getOrDefault("Table_locks_waited", 0L) > 0);
 
       if (crash) {
         node.crash();

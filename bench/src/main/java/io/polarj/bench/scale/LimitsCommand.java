@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -100,7 +101,7 @@ public final class LimitsCommand implements Callable<Integer> {
               root, workspace.port(), workspace.settings(Map.of("loop.idle", "block")))) {
         cluster.start();
         for (String name : names) {
-          print(name, measure(cluster, loads.get(name)));
+          print(name, measure(cluster, Objects.requireNonNull(loads.get(name))));
         }
       }
     });

@@ -112,7 +112,7 @@ final class StageMeter {
     Map<String, Long> stages = new TreeMap<>(threads.stageNanos);
     shared.forEach((thread, count) ->
         stages.computeIfPresent(
-            thread, (_, nanos) -> nanos - nanos * count / byThread.get(thread)));
+            thread, (_, nanos) -> nanos - nanos * count / byThread.getOrDefault(thread, 1L)));
     for (Map.Entry<String, Long> lock : locked.entrySet()) {
       String name = lock.getKey().substring(lock.getKey().lastIndexOf('.') + 1);
       stages.put("lock " + name, threads.cpuNanos * lock.getValue() / samples);

@@ -29,6 +29,10 @@ public final class CatalogCache implements Catalog {
   private static final int TABLES_PER_STEP = 256;
 
   private final Dictionary dictionary;
+
+  /** Keeps two threads from reading the same tables. */
+  private final Object completing = new Object();
+
   private volatile CatalogView view;
 
   /** Counts the publications that can outdate a table which another thread has just read. */
@@ -48,7 +52,9 @@ public final class CatalogCache implements Catalog {
   public CatalogView complete() {
     CatalogView current = view;
     while (!current.isComplete()) {
-      current = loadMore();
+      synchronized (completing) {
+        current = loadMore();
+      }
     }
     return current;
   }

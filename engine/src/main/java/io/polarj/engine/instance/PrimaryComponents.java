@@ -226,7 +226,7 @@ final class PrimaryComponents {
   }
 
   private void start(Duration headStart) {
-    this.headStart = headStart;
+    this.headStart = catalog.loaded().isComplete() ? headStart : WarmStart.HEAD_START;
     kernel.start(headStart);
     SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
     if (headStart.isZero() && catalog.loaded().isComplete()) {

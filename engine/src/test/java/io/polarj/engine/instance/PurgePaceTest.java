@@ -65,7 +65,7 @@ class PurgePaceTest {
   }
 
   private boolean delayed() {
-    return engine.status().counters().get(WriteDelay.PURGE.counter()) == 1;
+    return engine.status().counters().getOrDefault(WriteDelay.PURGE.counter(), 0L) == 1;
   }
 
   private long undoBytes() {

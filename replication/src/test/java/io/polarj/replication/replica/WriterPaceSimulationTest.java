@@ -31,7 +31,7 @@ final class WriterPaceSimulationTest {
   /** Writes 1 MB/s unless it must pause. Returns the number of ticks in which it has paused. */
   private static int write(SimWorld world, int seconds) {
     int paused = 0;
-    for (long tick = 0; tick < seconds * 1000 * MILLI / TICK; tick++) {
+    for (long tick = 0; tick < seconds * 1000L * MILLI / TICK; tick++) {
       long lag = Math.max(0, world.volume.durable - world.primary.bounds.pacedLsn());
       long pause = Backpressure.pauseNanos(lag, MAX_LAG);
       paused += pause > 0 ? 1 : 0;

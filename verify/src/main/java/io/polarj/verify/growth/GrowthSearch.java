@@ -47,7 +47,8 @@ record GrowthSearch(List<Operation> operations, Set<Count> counts) {
       }
       String grown =
           grown(was, after)
-              .map(count -> count.describe(was.getOrDefault(count, 0L), after.get(count)))
+              .map(count ->
+                  count.describe(was.getOrDefault(count, 0L), after.getOrDefault(count, 0L)))
               .collect(joining("; "));
       if (!grown.isEmpty()) {
         findings.add(new Finding(operation.name(), declared.getAsBoolean(), grown));
