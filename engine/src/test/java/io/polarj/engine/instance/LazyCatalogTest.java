@@ -24,6 +24,7 @@ import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,7 +44,7 @@ class LazyCatalogTest {
   private static final List<String> NAMES = IntStream.range(0, 8).mapToObj(i -> "t" + i).toList();
 
   private final FaultyFileSystem files = new FaultyFileSystem();
-  private final PrimaryEngine primary = StoredDatabase.create(files, CONFIG, FormatLevel.V0_6);
+  private PrimaryEngine primary = StoredDatabase.create(files, CONFIG, FormatLevel.V0_6);
 
   LazyCatalogTest() {
     primary.createSchema(SCHEMA);
@@ -58,8 +59,8 @@ class LazyCatalogTest {
   }
 
   private void fill(int from, int to) {
-    IntStream.range(from, to)
-        .forEach(i -> primary.createTable(Fixture.table("").withName("filler", "f" + i)));
+    TableDef table = Fixture.table("").withOptions(Map.of("comment", "x".repeat(500)));
+    IntStream.range(from, to).forEach(i -> primary.createTable(table.withName("filler", "f" + i)));
   }
 
   private static TableDef child(String name, String parent) {
@@ -119,8 +120,11 @@ class LazyCatalogTest {
   @Test
   void primaryStartsAndListsASchemaWithoutReadingTheOthers() {
     primary.raiseFormatLevel(FormatLevel.V0_7);
+    // After a primary that has started at a lower level, a start searches all tables for leaks.
+    primary.close();
+    primary = StoredDatabase.open(files, CONFIG);
     long few = pagesReadByAPrimarysStart();
-    fill(FIRST, 16 * FIRST);
+    fill(FIRST, 4 * FIRST);
 
     assertThat(pagesReadByAPrimarysStart()).isLessThan(few + 10);
   }
