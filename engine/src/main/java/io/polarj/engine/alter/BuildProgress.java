@@ -34,9 +34,15 @@ public final class BuildProgress {
 
   /** Begins a phase of about this many steps. */
   void begin(String name, long steps) {
+    resume(name, steps, 0);
+  }
+
+  /** Continues a phase of which so many steps are done. */
+  void resume(String name, long steps, long doneSteps) {
     phase = name;
     total = steps;
     done.reset();
+    done.add(doneSteps);
     ownSteps = 0;
     report();
     check();

@@ -1,22 +1,27 @@
 package io.polarj.engine.alter;
 
 import io.polarj.engine.api.EncodedKey;
-import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
+import io.polarj.engine.btree.BTree;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.IndexTree;
 import io.polarj.engine.trx.EngineTransaction;
+import io.polarj.engine.trx.ReadView;
 import io.polarj.engine.trx.RowLog;
+import io.polarj.engine.trx.Transactions;
 import io.polarj.platform.spill.ExternalSorter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Fills new trees from a table that other transactions keep changing.
@@ -24,10 +29,32 @@ import java.util.function.Supplier;
  * <p>Between calls the trees hold exactly the rows of one snapshot. {@link #load} fills them from
  * the first snapshot, and each {@link #catchUp} moves them to a newer one. Uncommitted changes
  * never reach them, so a rollback needs no handling and every duplicate key was really committed.
- * Not thread-safe.
+ *
+ * <p>With a {@link BuildCheckpoint}, a long load works in stages. It scans a part of the table into
+ * {@link StoredRuns}, or merges a part of those into a tree. It then catches up, which releases its
+ * old snapshot, and saves its state. The trees and runs together then hold the scanned rows of one
+ * snapshot. Not thread-safe.
  */
 public final class OnlineBuild implements AutoCloseable {
   private static final byte[] NO_VALUE = {};
+
+  /** Bounds the number of runs, and the cost of the checkpoints. */
+  private static final int MAX_STAGES = 64;
+
+  /** What a record is assumed to take when a stage of the merge is sized. */
+  private static final int RECORD_BYTES = 64;
+
+  /**
+   * The services that a build uses.
+   *
+   * @param snapshots opens a reader that sees every transaction that has ended
+   * @param workerTasks runs a task on the calling worker, within the client's memory limits
+   */
+  public record Context(
+      Transactions transactions,
+      Supplier<EngineTransaction> snapshots,
+      BuildProgress progress,
+      Executor workerTasks) {}
 
   private record TreeRecord(int tree, byte[] key, byte[] value) implements Comparable<TreeRecord> {
     @Override
@@ -41,10 +68,13 @@ public final class OnlineBuild implements AutoCloseable {
   private final BuildTarget target;
   private final EngineTable source;
   private final List<TreeLoader> loaders;
+  private final Context context;
   private final RowLog rowLog;
-  private final Supplier<EngineTransaction> snapshots;
   private final BuildProgress progress;
-  private final Executor workerTasks;
+  private final Optional<BuildState> inherited;
+
+  /** Null if the build has no checkpoint. */
+  private final StoredRuns runs;
 
   /** Holds the snapshot of the trees, and with it the undo of all later commits. */
   private EngineTransaction reader;
@@ -52,56 +82,114 @@ public final class OnlineBuild implements AutoCloseable {
   /** The row log's counter just before the reader's snapshot was opened. */
   private long recordsSeen;
 
+  /** Whether a catch-up is repeated, and may find some of its changes made. */
+  private boolean repeating;
+
+  private long rows;
   private long builtLsn;
 
-  /**
-   * @param snapshots opens a reader that sees every transaction that has ended
-   * @param workerTasks runs a task on the calling worker, within the client's memory limits
-   */
-  public OnlineBuild(
-      BuildTarget target,
-      RowLog rowLog,
-      Supplier<EngineTransaction> snapshots,
-      BuildProgress progress,
-      Executor workerTasks) {
-    this.workerTasks = workerTasks;
+  public OnlineBuild(BuildTarget target, Context context, Optional<BuildCheckpoint> checkpoint) {
     this.target = target;
     this.source = target.source();
     this.loaders = target.trees().stream().map(TreeLoader::new).toList();
-    this.rowLog = rowLog;
-    this.snapshots = snapshots;
-    this.progress = progress;
-    openReader();
+    this.context = context;
+    this.rowLog = new RowLog(context.transactions);
+    this.progress = context.progress;
+    int firstSorted = target.copies() ? 1 : 0;
+    runs = checkpoint.map(it -> new StoredRuns(it, firstSorted, loaders.size())).orElse(null);
+    inherited = checkpoint.flatMap(BuildCheckpoint::inherited);
+    rows = inherited.map(BuildState::rows).orElse(0L);
+    recordsSeen = rowLog.endedRecords();
+    reader = inherited.map(it -> readerAt(it.views().getFirst())).orElseGet(context.snapshots);
     builtLsn = reader.snapshot();
   }
 
-  private void openReader() {
-    recordsSeen = rowLog.endedRecords();
-    reader = snapshots.get();
+  private EngineTransaction readerAt(ReadView view) {
+    return context.transactions.readerAt(view.lsn());
   }
 
-  /** Fills the empty trees. Throws {@code DuplicateKey}. */
+  private boolean isStaged() {
+    return runs != null && !runs.isEmpty();
+  }
+
+  /**
+   * Fills the trees, which are empty or as the checkpoint has them. Throws {@code DuplicateKey}.
+   */
   public void load(SortSpace space) {
-    try (BuildThreads threads = new BuildThreads(space.threads(), progress, workerTasks);
-        SortedRecords unordered = new SortedRecords(loaders.size(), space, threads, progress)) {
-      scan(new SourceScan(target, loaders.getFirst(), unordered, threads, progress));
+    if (inherited.isPresent() && inherited.get().views().size() > 1) {
+      repeating = true;
+      moveTo(readerAt(inherited.get().views().getLast()), rowLog.endedRecords(), space);
+      repeating = false;
+    }
+    try (BuildThreads threads = new BuildThreads(space.threads(), progress, context.workerTasks)) {
+      while (!isStaged() || !runs.scanHasEnded()) {
+        if (!scanStage(space, threads)) {
+          return;
+        }
+        catchUp(space);
+      }
+      for (long merged = 0; runs.mergingTree() < loaders.size(); catchUp(space)) {
+        int tree = runs.mergingTree();
+        progress.resume("building indexes", rows * loaders.size(), rows * tree + merged);
+        long limit = Math.max(rows / MAX_STAGES, space.stageBytes() / RECORD_BYTES);
+        merged = mergeStage(tree, limit, threads) ? 0 : merged + limit;
+      }
+      if (inherited.isPresent()) {
+        catchUp(space); // The backlog counts only what has changed on this primary.
+      }
+    }
+  }
+
+  /** Returns false if it has read the whole table, and has completed the trees without runs. */
+  private boolean scanStage(SortSpace space, BuildThreads threads) {
+    try (SortedRecords unordered = new SortedRecords(loaders.size(), space, threads, progress)) {
+      byte[] lastKey =
+          scan(new SourceScan(target, loaders.getFirst(), unordered, threads, progress), space);
+      if (lastKey != null || isStaged()) {
+        loaders.getFirst().flush();
+        progress.begin("sorting", unordered.count());
+        runs.addStage(lastKey, unordered);
+        return true;
+      }
       progress.begin("building indexes", unordered.count());
       for (int tree = 0; tree < loaders.size(); tree++) {
         unordered.drain(tree, this::appendOrInsert);
         loaders.get(tree).flush();
       }
+      return false;
     }
   }
 
-  private void scan(SourceScan scan) {
-    progress.begin("reading rows", source.rowCountEstimate());
+  /** Returns the last key that it has read, or null at the end of the table. */
+  private byte[] scan(SourceScan scan, SortSpace space) {
+    progress.resume("reading rows", source.rowCountEstimate(), rows);
+    if (isStaged() && target.copies()) {
+      scan.skipAppendsUpTo(loaders.getFirst().continueAtEnd());
+    }
+    long minRows = runs == null ? Long.MAX_VALUE : source.rowCountEstimate() / MAX_STAGES;
     reader.beginParallelReads();
-    try (RowCursor rows =
-        source.scan(reader, target.sourceOrder(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)) {
-      target.countRows(scan.run(rows));
+    try (RowCursor cursor = target.scan(reader, isStaged() ? runs.scannedKey() : null)) {
+      byte[] lastKey = scan.run(cursor, minRows, space.stageBytes());
+      rows += scan.rows();
+      target.countRows(rows);
+      return lastKey;
     } finally {
       reader.endParallelReads();
     }
+  }
+
+  /** Returns whether the tree is complete. */
+  private boolean mergeStage(int tree, long maxRecords, BuildThreads threads) {
+    TreeLoader loader = loaders.get(tree);
+    runs.mergedUpTo(loader.continueAtEnd()); // An interrupted stage has appended more.
+    boolean complete =
+        new RunMerge(runs.unmerged(), threads, progress)
+            .drain(maxRecords, (key, value) -> appendOrInsert(tree, key, value));
+    runs.mergedUpTo(loader.continueAtEnd());
+    if (complete) {
+      runs.treeIsMerged();
+    }
+    return complete;
   }
 
   private void appendOrInsert(int tree, byte[] key, byte[] value) {
@@ -111,7 +199,8 @@ public final class OnlineBuild implements AutoCloseable {
   }
 
   private void insert(int tree, byte[] key, byte[] value) {
-    if (!loaders.get(tree).insert(key, value)) {
+    TreeLoader loader = loaders.get(tree);
+    if (!(repeating && loader.contains(key)) && !loader.insert(key, value)) {
       throw target.duplicate(reader, target.trees().get(tree), key, value);
     }
   }
@@ -125,17 +214,44 @@ public final class OnlineBuild implements AutoCloseable {
 
   /** Applies the changes committed since the last call. Throws {@code DuplicateKey}. */
   public void catchUp(SortSpace space) {
+    long records = rowLog.endedRecords();
+    moveTo(context.snapshots.get(), records, space);
+  }
+
+  private void moveTo(EngineTransaction newer, long records, SortSpace space) {
     EngineTransaction older = reader;
-    long seenBefore = recordsSeen;
-    openReader();
+    long backlog = records - recordsSeen;
+    reader = newer;
+    recordsSeen = records;
+    try {
+      save(older, newer);
+      if (applyChanges(older, backlog, space) || isStaged()) {
+        builtLsn = newer.snapshot();
+      }
+      target.countRows(rows);
+      save(newer);
+    } finally {
+      older.commit();
+    }
+  }
+
+  private void save(EngineTransaction... readers) {
+    if (isStaged()) {
+      runs.save(
+          Stream.of(readers).map(it -> context.transactions.viewOf(it.snapshot())).toList(), rows);
+    }
+  }
+
+  /** Returns whether any row has changed. */
+  private boolean applyChanges(EngineTransaction older, long backlog, SortSpace space) {
     SortSpace half = new SortSpace(space.files(), space.memoryBytes() / 2);
     try (ExternalSorter keys = half.newSorter(1, progress);
-        BuildThreads threads = new BuildThreads(1, progress, workerTasks);
+        BuildThreads threads = new BuildThreads(1, progress, context.workerTasks);
         SortedRecords added = new SortedRecords(loaders.size(), half, threads, progress)) {
-      progress.begin("reading the row log", rowLog.endedRecords() - seenBefore);
+      progress.begin("reading the row log", backlog);
       collectChangedKeys(older.snapshot(), keys);
       if (keys.count() == 0) {
-        return;
+        return false;
       }
       // All removals come first, because a unique key may have moved from one row to another.
       progress.begin("comparing changed rows", keys.count());
@@ -143,7 +259,7 @@ public final class OnlineBuild implements AutoCloseable {
       for (Iterator<ExternalSorter.Entry> sorted = keys.sorted(); sorted.hasNext(); ) {
         byte[] key = sorted.next().key();
         if (!Arrays.equals(key, previous)) {
-          compare(new EncodedKey(key), older, added);
+          compare(key, older, added);
         }
         previous = key;
         progress.step();
@@ -152,9 +268,7 @@ public final class OnlineBuild implements AutoCloseable {
       for (int tree = 0; tree < loaders.size(); tree++) {
         added.drain(tree, this::insert);
       }
-      builtLsn = reader.snapshot();
-    } finally {
-      older.commit();
+      return true;
     }
   }
 
@@ -163,29 +277,48 @@ public final class OnlineBuild implements AutoCloseable {
         olderSnapshot,
         reader.snapshot(),
         change -> {
-          if (change.tableId() == source.def().id()) {
+          if (change.tableId() == source.def().id()
+              && (!isStaged() || runs.hasScanned(change.key()))) {
             keys.add(change.key(), NO_VALUE);
           }
           progress.step();
         });
   }
 
-  /** Removes the records that a row has lost, and collects those that it has gained. */
-  private void compare(EncodedKey key, EngineTransaction older, SortedRecords added) {
-    Row oldRow = source.get(older, key, ReadMode.SNAPSHOT);
-    Row newRow = source.get(reader, key, ReadMode.SNAPSHOT);
-    target.countRows((newRow == null ? 0 : 1) - (oldRow == null ? 0 : 1));
+  /** Removes the records that a row has lost, and adds or collects those that it has gained. */
+  private void compare(byte[] key, EngineTransaction older, SortedRecords added) {
+    Row oldRow = source.get(older, new EncodedKey(key), ReadMode.SNAPSHOT);
+    Row newRow = source.get(reader, new EncodedKey(key), ReadMode.SNAPSHOT);
+    rows += (newRow == null ? 0 : 1) - (oldRow == null ? 0 : 1);
     List<TreeRecord> before = records(oldRow);
     List<TreeRecord> after = records(newRow);
     for (TreeRecord record : before) {
       if (Collections.binarySearch(after, record) < 0) {
-        loaders.get(record.tree).remove(record.key);
+        remove(record, runOf(key, record));
       }
     }
     for (TreeRecord record : after) {
       if (Collections.binarySearch(before, record) < 0) {
-        added.collect(sink -> sink.accept(record.tree, record.key, record.value));
+        BTree run = runOf(key, record);
+        if (run == null) {
+          added.collect(sink -> sink.accept(record.tree, record.key, record.value));
+        } else {
+          run.put(record.key, record.value); // The merge detects duplicates.
+        }
       }
+    }
+  }
+
+  /** Null if the record belongs in its tree. */
+  private BTree runOf(byte[] sourceKey, TreeRecord record) {
+    return isStaged() ? runs.runOf(sourceKey, record.tree, record.key) : null;
+  }
+
+  private void remove(TreeRecord record, BTree run) {
+    IndexTree index = target.trees().get(record.tree);
+    if (!(run == null ? index.tree() : run).remove(record.key) && !repeating) {
+      throw new IllegalStateException(
+          "index " + index.def().name() + " lacks the key " + index.describeKey(record.key));
     }
   }
 

@@ -17,6 +17,11 @@ public record SortSpace(SpillSpace files, long memoryBytes) {
     return new SortSpace(files, Math.min(MAX_BYTES_PER_CORE * cores, nodeBytes / 8));
   }
 
+  /** A build that reads more than this works in stages. */
+  long stageBytes() {
+    return Math.min(16 * memoryBytes, 1L << 30);
+  }
+
   /** All cores, if the memory suffices. */
   int threads() {
     return Math.clamp(

@@ -4,9 +4,11 @@ import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.table.BuildTarget;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the rows of a scan into records, on all of a build's threads. It works in waves over the
@@ -33,6 +35,11 @@ final class SourceScan {
   private final List<Encoded> unappended = new ArrayList<>();
   private volatile boolean longRows;
   private long rows;
+  private long bytes;
+  private byte @Nullable [] lastKey;
+
+  /** An interrupted attempt has appended the rows up to this key of the copy. */
+  private byte @Nullable [] alreadyAppended;
 
   SourceScan(
       BuildTarget target,
@@ -48,26 +55,39 @@ final class SourceScan {
     appendsRows = target.followsSourceOrder(0);
   }
 
-  /** Returns the number of rows. */
-  long run(RowCursor scan) {
+  /** For a scan that continues a copy. */
+  void skipAppendsUpTo(byte @Nullable [] key) {
+    alreadyAppended = key;
+  }
+
+  /**
+   * Stops early once it has read so many rows and bytes, and returns the source key of its last
+   * row. Returns null at the end of the scan.
+   */
+  byte @Nullable [] run(RowCursor scan, long minRows, long minBytes) {
     int maxWidth = threads.count() * (target.copies() ? 1 : 4);
     boolean more = true;
     try {
-      for (int width = 1;
-          more || !parts.isEmpty();
-          width = longRows ? 1 : Math.min(2 * width, maxWidth)) {
-        while (more && parts.size() < width) {
+      for (int width = 1; ; width = longRows ? 1 : Math.min(2 * width, maxWidth)) {
+        boolean enough = rows >= minRows && bytes >= minBytes && alreadyAppended == null;
+        while (more && !enough && parts.size() < width) {
           Supplier<RowCursor> part = scan.splitOff();
           more = part != null;
           parts.add(new Part(part == null ? scan : part.get()));
         }
+        if (parts.isEmpty()) {
+          appendRows();
+          return more ? lastKey : null;
+        }
         wave(List.copyOf(parts.subList(0, Math.min(width, parts.size()))));
       }
-      appendRows();
-      return rows;
     } finally {
       parts.forEach(part -> part.cursor.close());
     }
+  }
+
+  long rows() {
+    return rows;
   }
 
   private void wave(List<Part> wave) {
@@ -85,12 +105,18 @@ final class SourceScan {
     }
     for (Part part : wave.subList(0, finished)) {
       rows += part.count;
+      bytes += part.readBytes;
+      lastKey = part.lastKey != null ? part.lastKey : lastKey;
       parts.removeFirst().cursor.close();
     }
   }
 
   private void appendRows() {
     for (Encoded row : unappended) {
+      if (alreadyAppended != null && Arrays.compareUnsigned(row.key, alreadyAppended) <= 0) {
+        continue;
+      }
+      alreadyAppended = null;
       if (!firstTree.append(row.key, row.value)) {
         unordered.collect(sink -> sink.accept(0, row.key, row.value));
       }
@@ -106,6 +132,8 @@ final class SourceScan {
     final List<Encoded> clustered = new ArrayList<>();
     long bufferedBytes;
     long count;
+    long readBytes;
+    byte @Nullable [] lastKey;
     boolean finished;
 
     Part(RowCursor cursor) {
@@ -135,6 +163,8 @@ final class SourceScan {
         target.records(row, sink);
       }
       count++;
+      readBytes += row.heapBytes();
+      lastKey = target.sourceKey(row);
       progress.step();
     }
 

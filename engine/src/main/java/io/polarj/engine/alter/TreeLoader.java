@@ -24,8 +24,8 @@ final class TreeLoader {
   }
 
   /**
-   * Adds a record at the end of a tree that only this method has filled. Returns false, and adds
-   * nothing, if the key is out of order or a duplicate.
+   * Adds a record at the end of the tree. Returns false, and adds nothing, if the key is out of
+   * order or a duplicate.
    */
   boolean append(byte[] key, byte[] value) {
     if (highest != null && (Arrays.compareUnsigned(key, highest) <= 0 || collide(key, highest))) {
@@ -44,6 +44,18 @@ final class TreeLoader {
     return uniqueSecondary && !index.codec().hasNull(key);
   }
 
+  /** Continues after changes that were not appends. Returns the highest key, or null. */
+  byte[] continueAtEnd() {
+    flush();
+    IndexCursor end = index.tree().scan(KeyBounds.ALL, true);
+    highest = end.next() ? end.key() : null;
+    return highest;
+  }
+
+  boolean contains(byte[] key) {
+    return index.tree().get(key) != null;
+  }
+
   /** Writes the appended records. */
   void flush() {
     loader.flush();
@@ -60,12 +72,5 @@ final class TreeLoader {
       }
     }
     return index.tree().insert(key, value);
-  }
-
-  void remove(byte[] key) {
-    if (!index.tree().remove(key)) {
-      throw new IllegalStateException(
-          "index " + index.def().name() + " lacks the key " + index.describeKey(key));
-    }
   }
 }

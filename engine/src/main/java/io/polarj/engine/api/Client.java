@@ -61,6 +61,12 @@ public interface Client {
   @Internal
   default void buildContinues() {}
 
+  /** Whether the node has asked its sessions to leave. */
+  @Internal
+  default boolean losesNode() {
+    return false;
+  }
+
   /** Precedes each lasting effect of DDL. It throws if the statement must have none. */
   @Internal
   default void beforeDdlCommit() {}

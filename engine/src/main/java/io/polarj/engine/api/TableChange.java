@@ -4,6 +4,7 @@ import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -27,6 +28,25 @@ public record TableChange(
     UnaryOperator<Object[]> conversion,
     Columns columns,
     PartitionChange partitions) {
+
+  /** The conversion of a copy that changes no row. */
+  public static final UnaryOperator<Object[]> SAME_ROWS =
+      new OrderedConversion() {
+        @Override
+        public Object[] apply(Object[] row) {
+          return row;
+        }
+
+        @Override
+        public IndexDef order(TableDef source) {
+          return source.primary();
+        }
+
+        @Override
+        public Optional<String> inputs() {
+          return Optional.of("");
+        }
+      };
 
   public TableChange(
       ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion, Columns columns) {
@@ -58,6 +78,16 @@ public record TableChange(
   public interface OrderedConversion extends UnaryOperator<Object[]> {
     /** The index through which the old table, or one of its partitions, must be read. */
     IndexDef order(TableDef source);
+
+    /**
+     * All that the results depend on, besides the row and the two definitions. An interrupted copy
+     * continues only with equal inputs. Empty if they are unknown, or if a row's primary key may
+     * change.
+     */
+    @Internal
+    default Optional<String> inputs() {
+      return Optional.empty();
+    }
 
     /** The order for any conversion, or for null. */
     static IndexDef orderOf(UnaryOperator<Object[]> conversion, TableDef source) {

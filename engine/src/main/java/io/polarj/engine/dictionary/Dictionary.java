@@ -45,6 +45,7 @@ import java.util.function.Supplier;
  * 'D' u64 id     u64 LSN of the table's drop, or NOT_YET; its file must be removed
  * 'F' u64 id     the floor of a leaf, see LeafFloors
  * 'I'            the index of table names, see NameRows
+ * 'U' u64 id     the checkpoint of a build on a table, see BuildRows
  * 'B'            the files of the binary log, see BinlogIndex
  * 'H'            the flashback window, see HistoryRows
  * 'K'            the history of the primaries' clocks, see ClockRows

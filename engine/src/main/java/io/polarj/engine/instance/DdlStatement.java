@@ -83,6 +83,11 @@ final class DdlStatement implements AutoCloseable {
     }
   }
 
+  /** Whether the node is stopping, so that the client may send the statement to the next one. */
+  boolean losesPrimary() {
+    return services.kernel.redo().closing() || (client() != null && client().losesNode());
+  }
+
   void beforeCommit() {
     if (client() != null) {
       client().beforeDdlCommit();

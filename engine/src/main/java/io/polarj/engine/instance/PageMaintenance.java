@@ -18,6 +18,7 @@ import io.polarj.platform.FormatLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Starts and stops the primary's background work on pages: merging, reclaiming and shrinking. */
 final class PageMaintenance {
@@ -39,7 +40,11 @@ final class PageMaintenance {
   }
 
   /** No DDL statement has run since the start. Every stored structure must have its root here. */
-  void start(CatalogCache catalog, Dictionary dictionary, RowLocks rowLocks) {
+  void start(
+      CatalogCache catalog,
+      Dictionary dictionary,
+      Map<Long, List<Integer>> unlistedRoots,
+      RowLocks rowLocks) {
     Map<Integer, List<Integer>> roots = new TreeMap<>();
     // A change buffer root of 0 is the header, which is a root anyway.
     roots.put(Tablespaces.DICTIONARY, List.of(SystemPages.DICTIONARY_ROOT, changeBufferRoot));
@@ -47,7 +52,12 @@ final class PageMaintenance {
     for (long id : reclaimer.searched(first -> dictionary.tableIds(first, Integer.MAX_VALUE))) {
       StoredTable table = catalog.stored(id);
       if (table != null) {
-        roots.put(table.spaceId(), table.indexes().stream().map(StoredIndex::rootPageNo).toList());
+        roots.put(
+            table.spaceId(),
+            Stream.concat(
+                    table.indexes().stream().map(StoredIndex::rootPageNo),
+                    unlistedRoots.getOrDefault(id, List.of()).stream())
+                .toList());
       }
     }
     reclaimer.start(roots);

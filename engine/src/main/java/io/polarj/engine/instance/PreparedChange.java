@@ -1,8 +1,10 @@
 package io.polarj.engine.instance;
 
+import io.polarj.engine.alter.BuildCheckpoint;
 import io.polarj.engine.api.ObjectName;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.codec.RowLayout;
+import io.polarj.engine.dictionary.BuildRows;
 import io.polarj.engine.dictionary.StoredTable;
 import io.polarj.engine.dictionary.StoredTable.StoredIndex;
 import io.polarj.engine.kernel.Kernel;
@@ -35,6 +37,11 @@ final class PreparedChange {
   private final List<StoredIndex> newIndexes = new ArrayList<>();
   private StoredTable result;
   private boolean servesOpenSnapshots;
+
+  /** Null unless the build may work in stages. */
+  private BuildCheckpoints.Checkpoint checkpoint;
+
+  private boolean leftToCheckpoint;
 
   /** Held while the table's file has trees that the dictionary does not list. */
   private TraceList.Hold unlistedTrees = TraceList.Hold.NONE;
@@ -86,6 +93,60 @@ final class PreparedChange {
   Optional<BuildTarget> create(TableBuilds builds) {
     TableDef given = TableDefinitions.withoutCounter(change.definition());
     TableDefinitions.require(given);
+    if (!copies() && indexIds(given).stream().noneMatch(id -> id == 0)) {
+      return createTrees(given, builds);
+    }
+    Optional<String> inputs = conversionInputs().filter(_ -> builds.allowsStages(this));
+    String request = inputs.map(text -> BuildRows.request(old, given, text)).orElse("");
+    checkpoint = ddl.buildCheckpoints.claim(old.id(), request).orElse(null);
+    if (checkpoint != null) {
+      return Optional.of(continueTrees());
+    }
+    Optional<BuildTarget> target = createTrees(given, builds);
+    if (inputs.isPresent() && target.orElseThrow().allowsStages()) {
+      checkpoint = ddl.buildCheckpoints.create(old.id(), request, result, newIndexIds());
+    }
+    return target;
+  }
+
+  /** Empty if another attempt could build other trees from the same rows. */
+  private Optional<String> conversionInputs() {
+    if (change.conversion() instanceof TableChange.OrderedConversion known) {
+      return known.inputs().map(text -> "copy " + text);
+    }
+    return copies() || change.columns() != null ? Optional.empty() : Optional.of("indexes");
+  }
+
+  private BuildTarget continueTrees() {
+    result = checkpoint.target();
+    if (copies()) {
+      return BuildTarget.copy(tables.of(old), tables.of(result), change.conversion());
+    }
+    unlistedTrees = kernel.spaces().traceList().hold(old.spaceId());
+    newIndexes.addAll(checkpoint.newIndexes());
+    return BuildTarget.indexes(preview(), newIndexIds());
+  }
+
+  private List<Long> newIndexIds() {
+    return newIndexes.stream().map(StoredIndex::indexId).toList();
+  }
+
+  Optional<BuildCheckpoint> checkpoint() {
+    return Optional.ofNullable(checkpoint);
+  }
+
+  /** The trees are about to be committed or released. */
+  void removeCheckpoint() {
+    if (checkpoint != null) {
+      BuildCheckpoints.Checkpoint removed = checkpoint;
+      checkpoint = null;
+      leftToCheckpoint = true; // Its row may remain if the removal fails.
+      removed.remove();
+      leftToCheckpoint = false;
+    }
+  }
+
+  private Optional<BuildTarget> createTrees(TableDef given, TableBuilds builds) {
     TableDef def = builds.train(given, index -> copies() || index.id() == 0, () -> tables.of(old));
     if (copies()) {
       kernel.throttle().awaitSpaceToBegin();
@@ -111,8 +172,7 @@ final class PreparedChange {
     result = new StoredTable(TableDefinitions.with(def, old.id(), 0, indexes), roots, layout);
     return newIndexes.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            BuildTarget.indexes(preview(), newIndexes.stream().map(StoredIndex::indexId).toList()));
+        : Optional.of(BuildTarget.indexes(preview(), newIndexIds()));
   }
 
   /** An existing index keeps the format of its keys. */
@@ -151,8 +211,15 @@ final class PreparedChange {
     result = result.withBuiltLsn(index -> copies() || newIndexes.contains(index), lsn);
   }
 
-  /** Releases whatever {@link #create} has created, even if it failed. */
-  void abandon() {
+  /**
+   * Releases whatever {@link #create} has created, even if it failed. If the statement may be sent
+   * again, a checkpoint keeps it instead.
+   */
+  void abandon(boolean mayBeRepeated) {
+    if (leftToCheckpoint || (mayBeRepeated && checkpoint != null && checkpoint.suspend())) {
+      return;
+    }
+    removeCheckpoint();
     newIndexes.forEach(this::free);
     unlistedTrees.release();
     if (copies() && result != null) {

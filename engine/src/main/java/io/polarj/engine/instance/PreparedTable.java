@@ -109,7 +109,7 @@ final class PreparedTable {
   }
 
   private UnaryOperator<Object[]> conversion() {
-    return change.conversion() == null ? row -> row : change.conversion();
+    return change.conversion() == null ? TableChange.SAME_ROWS : change.conversion();
   }
 
   private boolean movesColumns() {
@@ -279,13 +279,17 @@ final class PreparedTable {
   }
 
   /** Releases whatever {@link #load} has created, even if it failed. */
-  void abandon() {
-    changes().forEach(PreparedChange::abandon);
+  void abandon(boolean mayBeRepeated) {
+    changes().forEach(change -> change.abandon(mayBeRepeated));
     for (StoredTable table :
         Stream.concat(newLeaves.values().stream(), Stream.ofNullable(binEntry)).toList()) {
       tables.discard(table.id());
       kernel.spaces().drop(table.spaceId());
     }
+  }
+
+  void removeCheckpoints() {
+    changes().forEach(PreparedChange::removeCheckpoint);
   }
 
   /** The dictionary rows that commit the change. */

@@ -49,6 +49,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Assembles, starts and stops the components of a primary's engine, in dependency order. */
 final class PrimaryComponents {
@@ -80,6 +82,7 @@ final class PrimaryComponents {
   final DdlRunner ddlStatements;
   final TableFiles tableFiles;
   final SpareSpace spareSpace;
+  final BuildCheckpoints buildCheckpoints;
   private final UnusedFiles unusedFiles;
   final StatisticsStore statistics;
 
@@ -221,6 +224,7 @@ final class PrimaryComponents {
                 () -> hooks.ddlBarrier));
     tableFiles = new TableFiles(kernel, lsm, lsmTrees, maintenance.freeQueue);
     unusedFiles = new UnusedFiles(kernel, dictionary, catalog, tables);
+    buildCheckpoints = new BuildCheckpoints(this, hostClock::nanoTime);
     statistics = definitions.statistics(dictionary, kernel);
     hooks.transactions = transactions;
   }
@@ -228,7 +232,9 @@ final class PrimaryComponents {
   private void start(Duration headStart) {
     this.headStart = catalog.loaded().isComplete() ? headStart : WarmStart.HEAD_START;
     kernel.start(headStart);
-    SpaceReserve.use(() -> unusedFiles.cleanUp(fileSystem, binlog));
+    SpaceReserve.use(() ->
+        unusedFiles.cleanUp(
+            fileSystem, Stream.concat(binlog.spaceIds().stream(), buildCheckpoints.spaceIds())));
     if (headStart.isZero() && catalog.loaded().isComplete()) {
       unusedFiles.removeOrphans();
     }
@@ -240,10 +246,11 @@ final class PrimaryComponents {
     });
     rollbacks.start();
     suspended.start();
+    Map<Long, List<Integer>> unlistedRoots = buildCheckpoints.unlistedRoots();
     purge.startAfter(headStart);
     flashback.start();
     lsm.start();
-    maintenance.start(catalog, dictionary, transactions.rowLocks());
+    maintenance.start(catalog, dictionary, unlistedRoots, transactions.rowLocks());
   }
 
   StorageReports storageReports() {
@@ -281,6 +288,7 @@ final class PrimaryComponents {
   }
 
   private void releaseSpace() {
+    buildCheckpoints.discardExpired();
     unusedFiles.removeDropped(purge.readerBound());
     maintenance.afterPurge(transactions.segments());
     if (rollbacks.idle() && prepared.none() && suspended.none()) {

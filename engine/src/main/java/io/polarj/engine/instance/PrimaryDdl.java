@@ -78,6 +78,7 @@ public final class PrimaryDdl implements DdlEngine {
   private final Object dictionaryLock = new Object();
   private volatile SortSpace sortSpace;
   final PrimaryRecycleBin bin;
+  final BuildCheckpoints buildCheckpoints;
 
   PrimaryDdl(PrimaryComponents components) {
     kernel = components.kernel;
@@ -89,6 +90,7 @@ public final class PrimaryDdl implements DdlEngine {
     binlog = components.binlog;
     files = components.tableFiles;
     statements = components.ddlStatements;
+    buildCheckpoints = components.buildCheckpoints;
     sortSpace = SortSpace.of(SpillSpace.inSystemDirectory(), components.config.bufferPoolBytes());
     bin = new PrimaryRecycleBin(this, components);
   }
@@ -568,8 +570,9 @@ public final class PrimaryDdl implements DdlEngine {
       statement.lock(names, MetadataMode.EXCLUSIVE);
       prepared.values().forEach(PreparedTable::adjustCounter);
       prepared.values().forEach(table -> table.adjustFloors(dictionary.floors()));
+      prepared.values().forEach(PreparedTable::removeCheckpoints);
     } catch (RuntimeException | Error e) {
-      abandon(prepared.values(), e);
+      abandon(prepared.values(), statement.losesPrimary(), e);
       throw e;
     }
     return prepared.values();
@@ -585,9 +588,10 @@ public final class PrimaryDdl implements DdlEngine {
     files.freeTree(table, index);
   }
 
-  private static void abandon(Collection<PreparedTable> changes, Throwable cause) {
+  private static void abandon(
+      Collection<PreparedTable> changes, boolean mayBeRepeated, Throwable cause) {
     try {
-      changes.forEach(PreparedTable::abandon);
+      changes.forEach(change -> change.abandon(mayBeRepeated));
     } catch (EngineException e) {
       if (e != cause) {
         cause.addSuppressed(e);

@@ -17,8 +17,8 @@ import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.TableContents;
 import io.polarj.engine.trx.EngineTransaction;
-import io.polarj.engine.trx.RowLog;
 import io.polarj.engine.trx.Transactions;
+import io.polarj.platform.FormatLevel;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,14 +132,24 @@ final class TableBuilds implements AutoCloseable {
     return trained[0];
   }
 
+  /**
+   * A quiet change must stay valid for older snapshots. A conversion that needs the writers blocked
+   * may give other values in another attempt.
+   */
+  boolean allowsStages(PreparedChange change) {
+    return quiet == null
+        && !statement.blocksWriters(change.oldName())
+        && kernel.formatLevel().atLeast(FormatLevel.V0_7);
+  }
+
   /** Fills the trees of a change from the rows committed so far. */
   void load(PreparedChange change, BuildTarget target) {
     if (!target.repeatable()) {
       statement.lock(List.of(change.oldName()), MetadataMode.SHARED_NO_WRITE);
     }
-    OnlineBuild build =
-        new OnlineBuild(
-            target, new RowLog(transactions), this::openSnapshot, progress, this::runOnWorker);
+    OnlineBuild.Context context =
+        new OnlineBuild.Context(transactions, this::openSnapshot, progress, this::runOnWorker);
+    OnlineBuild build = new OnlineBuild(target, context, change.checkpoint());
     online.put(change, build);
     if (quiet != null) {
       quiet.history().cover(build, target.source().data(), progress);

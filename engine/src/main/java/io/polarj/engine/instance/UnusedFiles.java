@@ -1,6 +1,5 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.binlog.PrimaryBinlog;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.CatalogView;
 import io.polarj.engine.dictionary.Dictionary;
@@ -15,7 +14,9 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,10 @@ final class UnusedFiles {
 
   /**
    * At startup, before any DDL: completes interrupted drops and removes the remains of interrupted
-   * creations, apart from {@linkplain #removeOrphans their files}.
+   * creations, apart from {@linkplain #removeOrphans their files}. {@code otherFiles} belong to no
+   * table, and stay.
    */
-  synchronized void cleanUp(FileSystem fileSystem, PrimaryBinlog binlog) {
+  synchronized void cleanUp(FileSystem fileSystem, Stream<Long> otherFiles) {
     dictionary.finishSchemaDrops();
     dictionary.finishBatch();
     catalog.publishChanges(dictionary.version());
@@ -57,7 +59,7 @@ final class UnusedFiles {
       }
     }
     unreachable.forEach(dictionary::removeTable);
-    Set<Long> others = new HashSet<>(binlog.spaceIds());
+    Set<Long> others = otherFiles.collect(Collectors.toCollection(HashSet::new));
     dictionary.dropped().forEach(entry -> others.add(entry.tableId()));
     orphanSearch = () -> removeUnknown(fileSystem, catalog.complete(), others);
     dictionary.beforeChange(this::removeOrphans);

@@ -1,15 +1,22 @@
 package io.polarj.engine.table;
 
 import io.polarj.engine.api.EncodedKey;
+import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
+import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.api.TableChange.OrderedConversion;
 import io.polarj.engine.api.Transaction;
+import io.polarj.engine.btree.BTree;
 import io.polarj.engine.error.EngineException;
+import io.polarj.engine.schema.ColumnDef;
 import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.trx.EngineTransaction;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -67,6 +74,40 @@ public final class BuildTarget {
   /** The index through which the source is read. */
   public IndexDef sourceOrder() {
     return OrderedConversion.orderOf(conversion, source.def());
+  }
+
+  /** Reads the source's rows above a clustered key, or all if that is null. */
+  public RowCursor scan(EngineTransaction reader, byte[] aboveKey) {
+    return aboveKey == null
+        ? source.scan(reader, sourceOrder(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)
+        : source.scanFrom(reader, Arrays.copyOf(aboveKey, aboveKey.length + 1));
+  }
+
+  /** The clustered key of a row from such a scan. */
+  public byte[] sourceKey(Row row) {
+    return ((ClusteredRow) row).key();
+  }
+
+  /**
+   * Whether the trees can be filled in stages. They must be B+trees, and a copy must have the
+   * source's keys, so that its rows are only appended. A VECTOR index is trained in each attempt.
+   */
+  public boolean allowsStages() {
+    return trees.stream()
+            .allMatch(tree -> tree.tree() instanceof BTree && tree.def().kind() != IndexKind.VECTOR)
+        && (!copies() || (followsSourceOrder(0) && keyTypes(source).equals(keyTypes(target))));
+  }
+
+  private static List<Object> keyTypes(EngineTable table) {
+    return table.data().hiddenKey()
+        ? List.of()
+        : table.def().primary().columns().stream()
+            .<Object>map(part -> {
+              ColumnDef column = table.def().columns().get(part.column());
+              return List.of(
+                  column.type(), part.prefixLength(), String.valueOf(column.generation()));
+            })
+            .toList();
   }
 
   public List<IndexTree> trees() {
@@ -151,10 +192,10 @@ public final class BuildTarget {
     }
   }
 
-  /** Records that the trees gained or lost rows. */
-  public void countRows(long change) {
+  /** Records the number of rows that the trees have. */
+  public void countRows(long rows) {
     if (conversion != null) {
-      target.data().counters().rows.add(change);
+      target.data().counters().rows.add(rows - target.data().counters().rows.get());
     }
   }
 

@@ -222,6 +222,17 @@ public final class EngineTable implements Table {
             table, tree, reader, own, cursor, snapshot, indexOnly, mode, counts.read));
   }
 
+  /** A consistent read of the rows from a clustered key on. */
+  RowCursor scanFrom(EngineTransaction own, byte[] key) {
+    ReadMode mode = ReadMode.SNAPSHOT;
+    beginRead(own, mode);
+    IndexTree tree = table.clustered();
+    long snapshot = snapshot(own, tree);
+    IndexCursor cursor =
+        tree.tree().scanPrefixes(new KeyBounds(key, null), false, table.prefixBytes(mode));
+    return new SnapshotCursor(table, tree, reader, own, cursor, snapshot, false, mode, counts.read);
+  }
+
   @Override
   public RowCursor nearest(
       Transaction transaction, IndexDef index, NearestQuery query, ReadMode mode) {

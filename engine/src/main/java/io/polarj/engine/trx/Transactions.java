@@ -247,6 +247,25 @@ public final class Transactions {
     throttle.awaitPurge();
   }
 
+  /** A reader of a snapshot that is open, or that {@link #learnSnapshot} is about to restore. */
+  public EngineTransaction readerAt(long snapshot) {
+    EngineTransaction reader = begin(IsolationLevel.REPEATABLE_READ, true);
+    reader.snapshots().restore(snapshot);
+    return reader;
+  }
+
+  /** What a later primary needs to know of an open snapshot. */
+  public ReadView viewOf(long snapshot) {
+    return table.viewOf(snapshot);
+  }
+
+  /**
+   * Before purge starts: makes a snapshot of an earlier primary readable. It must have a reader.
+   */
+  public void learnSnapshot(ReadView view) {
+    table.learnSnapshot(view, snapshots);
+  }
+
   public UndoLog undoLog() {
     return undoLog;
   }

@@ -70,7 +70,7 @@ final class Ledger {
         indexes.add(index("by_extra", false, 3));
         added = new TableChange.Columns(List.of(0, 1, 2, -1), Map.of(3, 7L));
       }
-      UnaryOperator<Object[]> conversion = copies() ? row -> row : null;
+      UnaryOperator<Object[]> conversion = copies() ? TableChange.SAME_ROWS : null;
       return new TableChange(
           NAME, old.withColumns(columns).withIndexes(indexes), conversion, added);
     }
@@ -86,7 +86,7 @@ final class Ledger {
   /** The values after the last attempted commit. */
   final NavigableMap<Long, Long> attempted = new TreeMap<>();
 
-  private final Engine engine;
+  private Engine engine;
   private final Random random;
   private final int ids;
   private long nextN = 1_000_000;
@@ -121,6 +121,17 @@ final class Ledger {
     return n % 11 == 0
         ? null
         : WORDS.get((int) (n % 6)) + " " + WORDS.get((int) (n / 6 % 6)) + " w" + n % 1000;
+  }
+
+  /** Moves to the engine that has recovered the table. It must have every acknowledged commit. */
+  void continueOn(Engine recovered) {
+    NavigableMap<Long, Long> found = read(recovered);
+    assertThat(found.equals(committed) || found.equals(attempted)).as("recovered rows").isTrue();
+    for (Map<Long, Long> model : List.of(committed, attempted)) {
+      model.clear();
+      model.putAll(found);
+    }
+    engine = recovered;
   }
 
   /** A transaction that fails at once instead of waiting for a lock. */

@@ -102,6 +102,11 @@ record SessionClient(Session session) implements Client {
   }
 
   @Override
+  public boolean losesNode() {
+    return session.placement().move().draining();
+  }
+
+  @Override
   public void beforeDdlCommit() {
     session.placement().beforeDdlCommit();
   }

@@ -183,7 +183,8 @@ final class TableMaintenance {
                   .alterTables(
                       List.of(
                           partitions.isEmpty()
-                              ? new TableChange(name, CellGrids.assigned(current), row -> row)
+                              ? new TableChange(
+                                  name, CellGrids.assigned(current), TableChange.SAME_ROWS)
                               : rebuilding(current, partitions)),
                       TableChange.Verifier.NONE,
                       WAIT_SECONDS);

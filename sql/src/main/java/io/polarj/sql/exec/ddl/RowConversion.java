@@ -2,6 +2,7 @@ package io.polarj.sql.exec.ddl;
 
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
@@ -16,16 +17,24 @@ import io.polarj.sql.expr.compile.RexCompiler;
 import io.polarj.sql.expr.convert.ImplicitDefault;
 import io.polarj.sql.expr.convert.StoreConversion;
 import io.polarj.sql.expr.convert.TypeChange;
+import io.polarj.sql.metadata.variable.Variables;
 import io.polarj.sql.session.Session;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Converts the rows of a table that ALTER TABLE rebuilds. Used by one thread. */
 final class RowConversion implements TableChange.OrderedConversion {
+  private static final Set<TypeKind> DATED =
+      Set.of(TypeKind.DATE, TypeKind.DATETIME, TypeKind.TIMESTAMP, TypeKind.YEAR);
+
   private final ColumnMapping columns;
   private final TableDef target;
   private final boolean validatesAll;
@@ -80,6 +89,44 @@ final class RowConversion implements TableChange.OrderedConversion {
   @Override
   public IndexDef order(TableDef source) {
     return ids == null ? source.primary() : source.effectivePrimary();
+  }
+
+  @Override
+  public Optional<String> inputs() {
+    if (!keepsKey()) {
+      return Optional.empty();
+    }
+    boolean usesTime = IntStream.range(0, target.columns().size()).anyMatch(this::mayUseTime);
+    return Optional.of(
+        List.of(
+                columns.sources(),
+                new TreeSet<>(columns.recomputed()),
+                validatesAll,
+                session.variable(Variables.SQL_MODE),
+                session.timeZone(),
+                usesTime ? session.statementTime() : "")
+            .toString());
+  }
+
+  private boolean keepsKey() {
+    List<Integer> key = target.primary().columns().stream().map(IndexColumn::column).toList();
+    return key.stream().noneMatch(this::isComputed)
+        && key.stream()
+            .map(columns.sources()::get)
+            .toList()
+            .equals(
+                columns.before().primary().columns().stream().map(IndexColumn::column).toList());
+  }
+
+  /** A default, a replaced NULL and a TIME that becomes a date can take the current time. */
+  private boolean mayUseTime(int ordinal) {
+    ColumnDef column = target.columns().get(ordinal);
+    int source = columns.sources().get(ordinal);
+    ColumnDef before = source < 0 ? null : columns.before().columns().get(source);
+    return DATED.contains(column.type().kind())
+        && (before == null
+            || !before.type().equals(column.type())
+            || before.nullable() != column.nullable());
   }
 
   @Override

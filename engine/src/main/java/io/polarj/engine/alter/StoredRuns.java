@@ -1,0 +1,141 @@
+package io.polarj.engine.alter;
+
+import io.polarj.engine.alter.BuildState.Stage;
+import io.polarj.engine.btree.BTree;
+import io.polarj.engine.btree.IndexCursor;
+import io.polarj.engine.btree.IndexLoader;
+import io.polarj.engine.trx.ReadView;
+import io.polarj.platform.Invariant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sorted records that a long build has not merged into its trees yet. Each stage of the scan
+ * leaves one run per tree. A run is a B+tree in a file of the build, so it survives a crash, and
+ * follows the writers like the trees. Not thread-safe.
+ */
+@NullMarked
+final class StoredRuns {
+  private final BuildCheckpoint checkpoint;
+  private final int trees;
+  private final List<Stage> stages = new ArrayList<>();
+  private int file;
+  private int mergedTrees;
+  private byte @Nullable [] mergedKey;
+
+  /** The trees below {@code firstTree} receive their records directly. */
+  StoredRuns(BuildCheckpoint checkpoint, int firstTree, int trees) {
+    this.checkpoint = checkpoint;
+    this.trees = trees;
+    mergedTrees = firstTree;
+    checkpoint
+        .inherited()
+        .ifPresent(state -> {
+          stages.addAll(state.stages());
+          file = state.runFile();
+          mergedTrees = state.mergedTrees();
+          mergedKey = state.mergedKey();
+        });
+  }
+
+  void save(List<ReadView> views, long rows) {
+    checkpoint.save(new BuildState(views, rows, file, List.copyOf(stages), mergedTrees, mergedKey));
+  }
+
+  boolean isEmpty() {
+    return stages.isEmpty();
+  }
+
+  boolean scanHasEnded() {
+    return !isEmpty() && scannedKey() == null;
+  }
+
+  /** The scan continues above this source key, or from the start if it is null. */
+  byte @Nullable [] scannedKey() {
+    return isEmpty() ? null : stages.getLast().lastKey();
+  }
+
+  boolean hasScanned(byte[] sourceKey) {
+    return !isEmpty() && isUpTo(sourceKey, scannedKey());
+  }
+
+  private static boolean isUpTo(byte[] key, byte @Nullable [] last) {
+    return last == null || Arrays.compareUnsigned(key, last) <= 0;
+  }
+
+  /** Stores the records of the rows up to that source key, or to the end if it is null. */
+  void addStage(byte @Nullable [] lastKey, SortedRecords records) {
+    List<Integer> roots = new ArrayList<>();
+    for (int tree = 0; tree < trees; tree++) {
+      Invariant.check(
+          tree >= mergedTrees || records.count(tree) == 0, "D5", "a copy has changed a key");
+      roots.add(tree < mergedTrees ? 0 : store(tree, records));
+    }
+    stages.add(new Stage(lastKey, roots));
+  }
+
+  private int store(int tree, SortedRecords records) {
+    if (file == 0) {
+      file = checkpoint.createRunFile();
+    }
+    int root = checkpoint.createRun(file);
+    IndexLoader loader = checkpoint.run(file, root).loader();
+    records.drain(tree, (_, key, value) -> loader.append(key, value));
+    loader.flush();
+    return root;
+  }
+
+  /** The run that holds a record of a scanned row, or null if the tree itself does. */
+  @Nullable BTree runOf(byte[] sourceKey, int tree, byte[] key) {
+    if (tree < mergedTrees
+        || (tree == mergedTrees && mergedKey != null && isUpTo(key, mergedKey))) {
+      return null;
+    }
+    Stage stage =
+        stages.stream().filter(each -> isUpTo(sourceKey, each.lastKey())).findFirst().orElseThrow();
+    return checkpoint.run(file, stage.runRoots().get(tree));
+  }
+
+  /** The tree that is merged next. It equals the number of trees once all are complete. */
+  int mergingTree() {
+    return mergedTrees;
+  }
+
+  /** Records that the tree has the records up to a key. A null or lower key changes nothing. */
+  void mergedUpTo(byte @Nullable [] key) {
+    if (key != null && (mergedKey == null || !isUpTo(key, mergedKey))) {
+      mergedKey = key;
+    }
+  }
+
+  void treeIsMerged() {
+    mergedKey = null;
+    if (++mergedTrees == trees) {
+      file = 0;
+    }
+  }
+
+  /** The records of each run that the tree lacks. */
+  List<Supplier<Iterator<Map.Entry<byte[], byte[]>>>> unmerged() {
+    byte[] from = mergedKey == null ? null : Arrays.copyOf(mergedKey, mergedKey.length + 1);
+    return stages.stream()
+        .map(stage -> checkpoint.run(file, stage.runRoots().get(mergedTrees)))
+        .<Supplier<Iterator<Map.Entry<byte[], byte[]>>>>map(
+            run -> () -> records(run.ascending(from, null)))
+        .toList();
+  }
+
+  private static Iterator<Map.Entry<byte[], byte[]>> records(IndexCursor cursor) {
+    return Stream.iterate(cursor, IndexCursor::next, UnaryOperator.identity())
+        .map(at -> Map.entry(at.key(), at.value()))
+        .iterator();
+  }
+}

@@ -1,0 +1,253 @@
+package io.polarj.engine.instance;
+
+import static io.polarj.engine.instance.Fixture.SCHEMA;
+import static io.polarj.engine.instance.Fixture.TABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.polarj.engine.error.EngineException;
+import io.polarj.engine.fault.FaultyFileSystem;
+import io.polarj.engine.instance.Ledger.Change;
+import io.polarj.engine.storage.DatabaseStorage;
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A long build continues after it has lost its primary, and does not hold purge back (D5). */
+@NullMarked
+@Tag("slow")
+class ResumedBuildTest {
+  /** The pool is so small that the table needs several stages. */
+  private static final EngineConfig CONFIG =
+      new EngineConfig(1L << 20, 4 << 20, 4 << 20, 16 << 20, 50, 2);
+
+  private static final int ROWS = 45_000;
+  private static final String READING = "reading rows";
+  private static final String MERGING = "building indexes";
+  private static final Pattern PERCENT = Pattern.compile("\\d+");
+
+  private final Random random = new Random(Long.getLong("polarj.seed", 1));
+  private final AtomicLong skippedNanos = new AtomicLong();
+  private FaultyFileSystem files = new FaultyFileSystem();
+  private PrimaryEngine engine = StoredDatabase.create(files, CONFIG);
+
+  @AfterEach
+  void stop() {
+    engine.abandon();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ADD_INDEXES, true", "REBUILD, true", "REBUILD, false"})
+  void buildEndsAlthoughNoAttemptIsLongEnough(Change change, boolean primaryKey) {
+    Ledger ledger = new Ledger(engine, primaryKey, ROWS, random.nextLong());
+    int attempts = 0;
+    do {
+      assertThat(++attempts).isLessThan(100);
+      AtomicInteger phasesLeft = new AtomicInteger(random.nextInt(1, 14));
+      AtomicReference<String> phase = new AtomicReference<>("");
+      attempt(
+          change,
+          ledger,
+          state -> {
+            String name = PERCENT.matcher(state).replaceAll("");
+            return !name.equals(phase.getAndSet(name)) && phasesLeft.decrementAndGet() == 0;
+          });
+    } while (!isAltered());
+
+    assertThat(attempts).isGreaterThan(3);
+    ledger.tryWrites(100);
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ADD_INDEXES", "REBUILD"})
+  void secondAttemptSkipsTheRowsOfTheFirst(Change change) {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    attempt(change, ledger, state -> state.contains(READING) && percent(state) == 99);
+
+    assertThat(percentsRead(change)).allMatch(percent -> percent > 50);
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void buildRestartsBelowLevel07() {
+    engine.abandon();
+    files = new FaultyFileSystem();
+    engine = StoredDatabase.create(files, CONFIG, FormatLevel.V0_6);
+    attempt(Change.REBUILD, new Ledger(engine, true, ROWS, 1), state -> state.contains(MERGING));
+
+    assertNothingIsLeft();
+    assertThat(percentsRead(Change.REBUILD)).anyMatch(percent -> percent > 0 && percent < 10);
+  }
+
+  @Test
+  void purgeAdvancesDuringTheScanAndTheMerge() {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    AtomicLong purged = new AtomicLong(purge());
+    List<String> advancedAt = new ArrayList<>();
+    alter(
+        Change.ADD_INDEXES,
+        state -> {
+          ledger.tryWrites(2);
+          long now = purge();
+          if (percent(state) > 0 && purged.getAndSet(now) < now) {
+            advancedAt.add(state);
+          }
+        });
+
+    assertThat(advancedAt).anyMatch(state -> state.contains(READING) && percent(state) > 50);
+    assertThat(advancedAt).anyMatch(state -> state.contains(MERGING));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ADD_INDEXES", "REBUILD"})
+  void duplicateThatIsCommittedBetweenAttemptsFailsTheBuild(Change change) {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    attempt(change, ledger, state -> state.contains(MERGING));
+    ledger.write(3L, 5_000_000L, ROWS - 3L, 5_000_000L);
+
+    assertThatThrownBy(() -> alter(change, _ -> {}))
+        .isInstanceOf(EngineException.DuplicateKey.class)
+        .hasMessageContaining("5000000");
+    assertThat(isAltered()).isFalse();
+    assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ADD_INDEXES", "REBUILD"})
+  void checkpointWaitsForALimitedTime(Change change) {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    attempt(change, ledger, state -> state.contains(MERGING));
+    ledger.tryWrites(20);
+    long held = purge();
+    assertThat(tableFiles()).isGreaterThan(1);
+
+    skippedNanos.addAndGet(BuildCheckpoints.WAIT_LIMIT.toNanos());
+
+    assertNothingIsLeft();
+    assertThat(purge()).isGreaterThan(held);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ADD_INDEXES, REBUILD", "REBUILD, ADD_INDEXES"})
+  void anotherChangeDiscardsTheCheckpoint(Change first, Change second) {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    attempt(first, ledger, state -> state.contains(MERGING));
+
+    assertThat(percentsRead(second)).anyMatch(percent -> percent > 0 && percent < 10);
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ADD_INDEXES", "REBUILD"})
+  void droppedTableLeavesNoCheckpoint(Change change) {
+    attempt(change, new Ledger(engine, true, ROWS, 1), state -> state.contains(MERGING));
+
+    engine.dropTable(SCHEMA, TABLE, 60);
+    engine.createTable(Fixture.table(TABLE));
+
+    assertNothingIsLeft();
+  }
+
+  /** Runs the change beside a writer. The power fails soon after the first matching report. */
+  private void attempt(Change change, Ledger ledger, Predicate<String> failsAt) {
+    boolean[] failing = {false};
+    try {
+      alter(
+          change,
+          state -> {
+            if (!failing[0] && failsAt.test(state)) {
+              failing[0] = true;
+              files.failAt(files.changes() + random.nextInt(1, 20));
+            }
+            if (random.nextInt(5) == 0 || percent(state) == 0) {
+              ledger.tryWrites(10);
+            }
+          });
+    } catch (EngineException | CompletionException e) {
+      assertThat(e instanceof CompletionException ? e.getCause() : e)
+          .isInstanceOfAny(EngineException.StorageFailure.class, EngineException.NotServing.class);
+    }
+    engine.abandon();
+    files = files.afterPowerLoss(random);
+    engine =
+        new PrimaryEngine(
+            PrimaryComponents.open(
+                DatabaseStorage.onVolume(files),
+                CONFIG,
+                /* held= */ false,
+                ReplicaMemory.none(),
+                new SkippingClock(skippedNanos)));
+    engine.diagnostics().awaitRollbackOfLosers();
+    ledger.continueOn(engine);
+  }
+
+  private void alter(Change change, Consumer<String> observer) {
+    ObservedDdl.alter(engine, change.of(engine), observer);
+  }
+
+  /** Completes the change, and returns the progress that its scan has reported. */
+  private List<Integer> percentsRead(Change change) {
+    List<String> states = new ArrayList<>();
+    alter(change, states::add);
+    return states.stream().filter(it -> it.contains(READING)).map(it -> percent(it)).toList();
+  }
+
+  private static int percent(String state) {
+    return Integer.parseInt(
+        PERCENT.matcher(state).results().map(MatchResult::group).findFirst().orElse("0"));
+  }
+
+  private boolean isAltered() {
+    return engine.catalog().table(SCHEMA, TABLE).indexes().size() > 2;
+  }
+
+  private long purge() {
+    engine.diagnostics().purgeNow();
+    return engine.diagnostics().purgedLsn();
+  }
+
+  private long tableFiles() {
+    return files.readdir("/data").stream().filter(file -> file.name().matches(".*\\d.*")).count();
+  }
+
+  private void assertNothingIsLeft() {
+    purge();
+    purge();
+    assertThat(engine.diagnostics().check()).isEmpty();
+    assertThat(engine.diagnostics().unreachablePages()).isEmpty();
+    assertThat(tableFiles()).as(files.readdir("/data").toString()).isEqualTo(1);
+  }
+
+  private record SkippingClock(AtomicLong skippedNanos) implements Clock {
+    @Override
+    public long nanoTime() {
+      return System.nanoTime() + skippedNanos.get();
+    }
+
+    @Override
+    public long wallMillis() {
+      return System.currentTimeMillis();
+    }
+  }
+}
