@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A new definition for an existing table.
@@ -55,6 +56,12 @@ public record TableChange(
 
   public TableChange(ObjectName table, TableDef definition, UnaryOperator<Object[]> conversion) {
     this(table, definition, conversion, null);
+  }
+
+  /** Whether it adds, drops or moves a column of that table without rewriting the rows. */
+  public boolean movesColumns(TableDef old) {
+    return columns != null
+        && !columns.sources().equals(IntStream.range(0, old.columns().size()).boxed().toList());
   }
 
   public TableChange withDefinition(TableDef value) {

@@ -23,8 +23,6 @@ public final class TreeCursor implements IndexCursor {
   /** Up to this many records of the first leaf are copied one by one. */
   private static final int SHORT_RANGE = 48;
 
-  private static final int PART_LEAVES = 128;
-
   private final TreeContext tree;
   private final TreeSearch search;
   private final byte[] low;
@@ -72,7 +70,7 @@ public final class TreeCursor implements IndexCursor {
   }
 
   /**
-   * Skips the records of about {@value #PART_LEAVES} leaves, and returns a source of cursors over
+   * Skips the records of about {@link #partLeaves} leaves, and returns a source of cursors over
    * them. A part is a key range, so later splits and merges do not change its records. Returns null
    * at the end and for a reverse cursor.
    */
@@ -91,6 +89,10 @@ public final class TreeCursor implements IndexCursor {
     return () -> ofPart(tree, search, from, to, prefixBytes);
   }
 
+  private static int partLeaves() {
+    return 128;
+  }
+
   /** A cursor that will be read to its end, and so reads ahead from the start. */
   static TreeCursor ofPart(
       TreeContext tree, TreeSearch search, byte[] low, byte[] high, int prefixBytes) {
@@ -104,7 +106,7 @@ public final class TreeCursor implements IndexCursor {
     byte[][] separator = new byte[1][];
     LeafPrefetch readSeparator =
         (_, _, parent, child) -> {
-          int last = Math.min(child + PART_LEAVES, NodeLayout.count(parent) - 1);
+          int last = Math.min(child + partLeaves(), NodeLayout.count(parent) - 1);
           separator[0] = last > child ? NodeLayout.key(parent, last) : null;
         };
     return tree.mtrs()

@@ -91,6 +91,9 @@ final class BuildCheckpoints {
       discard(found);
       return Optional.empty();
     }
+    if (found != null) {
+      LOG.info("continuing an interrupted build on {}", found);
+    }
     return Optional.ofNullable(found);
   }
 
@@ -112,8 +115,7 @@ final class BuildCheckpoints {
 
   private void discard(Checkpoint checkpoint) {
     StoredTable target = checkpoint.target;
-    LOG.info(
-        "discarding an interrupted build on {}.{}", target.def().schema(), target.def().name());
+    LOG.info("discarding an interrupted build on {}", checkpoint);
     StoredTable source = catalog.stored(checkpoint.sourceId);
     SpaceReserve.use(() -> {
       if (checkpoint.copies() || source == null) {
@@ -242,6 +244,11 @@ final class BuildCheckpoints {
       snapshots.forEach(EngineTransaction::commit);
       snapshots = List.of();
       replaceRunFile(0);
+    }
+
+    @Override
+    public String toString() {
+      return target.def().schema() + "." + target.def().name();
     }
   }
 }

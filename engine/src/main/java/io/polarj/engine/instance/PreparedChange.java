@@ -114,7 +114,7 @@ final class PreparedChange {
     if (change.conversion() instanceof TableChange.OrderedConversion known) {
       return known.inputs().map(text -> "copy " + text);
     }
-    return copies() || change.columns() != null ? Optional.empty() : Optional.of("indexes");
+    return copies() || change.movesColumns(old.def()) ? Optional.empty() : Optional.of("indexes");
   }
 
   private BuildTarget continueTrees() {

@@ -101,7 +101,7 @@ final class PreparedTable {
     def = TableDefinitions.with(def, stored.id(), stored.def().version(), indexes);
     boolean copies =
         change.conversion() != null || change.partitions().rebuilt().contains(stored.id());
-    if (copies || movesColumns() || !def.equals(stored.def())) {
+    if (copies || change.movesColumns(old.def()) || !def.equals(stored.def())) {
       TableChange ofLeaf =
           new TableChange(change.table(), def, copies ? conversion() : null, change.columns());
       changedLeaves.put(leaf, new PreparedChange(ddl, kernel, tables, ofLeaf, stored));
@@ -110,14 +110,6 @@ final class PreparedTable {
 
   private UnaryOperator<Object[]> conversion() {
     return change.conversion() == null ? TableChange.SAME_ROWS : change.conversion();
-  }
-
-  private boolean movesColumns() {
-    return change.columns() != null
-        && !change
-            .columns()
-            .sources()
-            .equals(IntStream.range(0, old.def().columns().size()).boxed().toList());
   }
 
   /** Whether rows go to other partitions, which needs the writers locked out. */

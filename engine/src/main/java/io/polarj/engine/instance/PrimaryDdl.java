@@ -566,8 +566,8 @@ public final class PrimaryDdl implements DdlEngine {
                 : new TableContents(tables.of(require(name.schema(), name.table())).data());
         return new ObservedContents(contents, builds.progress(), statement::runScan);
       });
-      statement.beforeCommit(); // Here, because a refusal must release the builds.
       statement.lock(names, MetadataMode.EXCLUSIVE);
+      statement.beforeCommit(); // Here, because a refusal must release the builds.
       prepared.values().forEach(PreparedTable::adjustCounter);
       prepared.values().forEach(table -> table.adjustFloors(dictionary.floors()));
       prepared.values().forEach(PreparedTable::removeCheckpoints);

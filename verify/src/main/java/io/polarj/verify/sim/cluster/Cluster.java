@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One instance, on the three {@link Host}s of a {@link Pool}. The operator's process, which creates
+ * One instance, on the {@link Host}s of a {@link Pool}. The operator's process, which creates
  * it, watches the topology from a machine that no fault hits.
  */
 @NullMarked
@@ -118,11 +118,11 @@ final class Cluster {
     return Objects.requireNonNull(view).topology().appointment().term();
   }
 
-  /** Whether PolarCtrl knows a primary and two replicas that serve. */
+  /** Whether PolarCtrl knows that a primary and all replicas serve. */
   boolean isWhole() {
     return primary().isPresent()
         && view != null
-        && view.states().values().stream().filter(MemberState.REPLICA::equals).count() == 2;
+        && view.states().values().stream().filter(MemberState.REPLICA::equals).count() == hosts.size() - 1;
   }
 
   void awaitWhole() {

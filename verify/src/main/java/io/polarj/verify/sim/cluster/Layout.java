@@ -10,7 +10,13 @@ public enum Layout {
   /** A {@link Standby}, which is promoted after half of the rounds. */
   STANDBY,
   /** A {@link SecondInstance}, with its own clients. */
-  TWO_INSTANCES;
+  TWO_INSTANCES,
+  /** Thirteen more hosts like the first three. */
+  FIFTEEN_REPLICAS;
+
+  int hosts() {
+    return this == FIFTEEN_REPLICAS ? 16 : 3;
+  }
 
   @Override
   public String toString() {

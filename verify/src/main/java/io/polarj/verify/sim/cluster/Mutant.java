@@ -1,5 +1,8 @@
 package io.polarj.verify.sim.cluster;
 
+import io.polarj.engine.api.IsolationLevel;
+import io.polarj.engine.trx.Transactions;
+import io.polarj.engine.trx.EngineTransaction;
 import static io.polarj.platform.sim.mutation.Site.at;
 
 import io.polarj.engine.buffer.FlushBound;
@@ -37,7 +40,15 @@ public enum Mutant {
   /** Recovery does not roll back a transaction that has only one undo record (E5). */
   NO_SMALL_ROLLBACK,
   /** A replica grants a DDL lock without waiting for its readers (R6). */
-  NO_DDL_BARRIER;
+  NO_DDL_BARRIER,
+  /** A replica drops pending redo that its cached pages still lack (R3). */
+  NO_SWEEP,
+  /** A reader on a replica combines pages from before and after a split (R4). */
+  NO_OUTDATED_CHECK,
+  /** The undo that a snapshot holds counts as purge's lag (R10). */
+  HELD_UNDO_DELAYS,
+  /** A build continues from a new snapshot, and misses the changes since its checkpoint (D5). */
+  NO_BUILD_SNAPSHOT;
 
   private static final String RECEIPTS = "engine.trx.PrimaryReceipts";
   private static final String REPLICATION = "replication.primary.PrimaryReplication";
@@ -72,6 +83,15 @@ public enum Mutant {
                   .replacedBy(Mutant.class, "addIfLarge"));
       case NO_DDL_BARRIER ->
           List.of(at("engine.lock.ReplicaMetadataLocks#install", "Set.addAll").omitted());
+      case NO_SWEEP ->
+          List.of(at("engine.buffer.CachedPageReplay#sweep", "Workers.forEach").omitted());
+      case NO_OUTDATED_CHECK ->
+          List.of(at("engine.mtr.PageMtr", "FixedPage.mayBeOutdated").omitted());
+      case HELD_UNDO_DELAYS -> List.of(at("engine.trx.Purge", "PurgeLag.reset").omitted());
+      case NO_BUILD_SNAPSHOT ->
+          List.of(
+              at("engine.alter.OnlineBuild", "Transactions.readerAt")
+                  .replacedBy(Mutant.class, "readerAt"));
       case EARLY_PURGE -> List.of(at(REPLICATION, "PurgeHorizon.addRemoteHold").omitted());
     };
   }
@@ -89,6 +109,13 @@ public enum Mutant {
   /** The code of {@link #NO_SMALL_ROLLBACK}. */
   public static boolean addIfLarge(List<Loser> losers, Object loser) {
     return loser instanceof Loser it && it.records() > 1 && losers.add(it);
+  }
+
+  /** The code of {@link #NO_BUILD_SNAPSHOT}. */
+  public static EngineTransaction readerAt(Transactions transactions, long ignored) {
+    EngineTransaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
+    reader.openSnapshot();
+    return reader;
   }
 
   @Override

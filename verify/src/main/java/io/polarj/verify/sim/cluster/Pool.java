@@ -24,11 +24,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
-/** The storage of one site: three {@link StorageHost}s, and PolarCtrl on a fourth machine. */
+/** The storage of one site: {@link StorageHost}s, and PolarCtrl on another machine. */
 @NullMarked
 final class Pool {
-  private static final int HOSTS = 3;
-
   private final SimOs os;
   private final Tcp tcp;
   private final Settings settings;
@@ -38,14 +36,14 @@ final class Pool {
   private final MemoryCtrlStore ctrlStore = new MemoryCtrlStore();
 
   /** {@code site} selects the addresses, and {@code prefix} begins the names of the machines. */
-  Pool(SimOs os, Tcp tcp, int site, String prefix, Settings settings, RandomStream random) {
+  Pool(SimOs os, Tcp tcp, int site, String prefix, int hostCount, Settings settings, RandomStream random) {
     this.os = os;
     this.tcp = tcp;
     this.settings = settings;
-    TopologyFile file = topologyFile(site);
+    TopologyFile file = topologyFile(site, hostCount);
     identity = file.identity("ctrl");
     ctrlMachine = tcp.attach(new Machine(os, prefix + "ctrl", identity.host()));
-    for (int number = 1; number <= HOSTS; number++) {
+    for (int number = 1; number <= hostCount; number++) {
       String name = "host" + number;
       ClusterIdentity own = file.identity(name);
       Machine machine = tcp.attach(new Machine(os, prefix + name, own.host()));
@@ -54,18 +52,18 @@ final class Pool {
     hosts.forEach(Substitutes::attachDisk);
   }
 
-  private static TopologyFile topologyFile(int site) {
+  private static TopologyFile topologyFile(int site, int hostCount) {
     StringBuilder text =
         new StringBuilder(
             """
             cluster.id = 5%1$d
             [host ctrl]
-            id = 9
-            address = 127.0.%1$d.9
+            id = 99
+            address = 127.0.%1$d.99
             roles = polarctrl
             """
                 .formatted(site));
-    for (int number = 1; number <= HOSTS; number++) {
+    for (int number = 1; number <= hostCount; number++) {
       text.append(
           """
           [host host%2$d]

@@ -63,7 +63,7 @@ final class Scenario {
     this.plan = plan;
     random = new RandomStream(plan.seed());
     settings = settings(random.split("settings"));
-    pool = new Pool(os, tcp, 1, "", settings, random.split("cluster"));
+    pool = new Pool(os, tcp, 1, "", plan.layout().hosts(), settings, random.split("cluster"));
     testbed = new SimulatedHosts(os, pool, random.split("victims"));
     Substitutes.connectTo(tcp);
   }
