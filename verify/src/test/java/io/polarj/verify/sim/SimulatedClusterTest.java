@@ -147,6 +147,13 @@ class SimulatedClusterTest {
 
   @Test
   @Tag("nightly")
+  void fifteenReplicasSurviveAllFaults() throws Exception {
+    Plan plan = new Plan(1, 25, List.of(), Layout.FIFTEEN_REPLICAS, Mutant.NONE);
+    assertThat(run(Simulation.class, plan).figure("failovers")).isPositive();
+  }
+
+  @Test
+  @Tag("nightly")
   void clientsAndFailoversProgressBetweenRepeatedPauses() throws Exception {
     Plan plan = plan(1, 20, Fault.STUTTER_PROCESS, Fault.STUTTER_HOST, Fault.STUTTER_EVERYWHERE);
     assertThat(run(Simulation.class, plan).figure("failovers")).isPositive();
@@ -167,6 +174,10 @@ class SimulatedClusterTest {
     "EARLY_PURGE, DROP_LINK, 3, SINGLE",
     "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4, SINGLE",
     "NO_CARRIED_LOCKS, SWITCHOVER, 4, SINGLE",
+    "NO_SWEEP, KILL, 10, SINGLE",
+    "NO_OUTDATED_CHECK, CLOCK_JUMP, 10, SINGLE",
+    "HELD_UNDO_DELAYS, KILL, 2, SINGLE",
+    "NO_BUILD_SNAPSHOT, KILL, 15, SINGLE",
     "NO_STANDBY_WAIT, KILL, 1, STANDBY",
     "UNSHIPPED_RECEIPT, KILL, 1, STANDBY"
   })

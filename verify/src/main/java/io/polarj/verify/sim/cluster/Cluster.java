@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One instance, on the {@link Host}s of a {@link Pool}. The operator's process, which creates
- * it, watches the topology from a machine that no fault hits.
+ * One instance, on the {@link Host}s of a {@link Pool}. The operator's process, which creates it,
+ * watches the topology from a machine that no fault hits.
  */
 @NullMarked
 final class Cluster {
@@ -122,7 +122,8 @@ final class Cluster {
   boolean isWhole() {
     return primary().isPresent()
         && view != null
-        && view.states().values().stream().filter(MemberState.REPLICA::equals).count() == hosts.size() - 1;
+        && view.states().values().stream().filter(MemberState.REPLICA::equals).count()
+            == hosts.size() - 1;
   }
 
   void awaitWhole() {

@@ -1,13 +1,13 @@
 package io.polarj.verify.sim.cluster;
 
-import io.polarj.engine.api.IsolationLevel;
-import io.polarj.engine.trx.Transactions;
-import io.polarj.engine.trx.EngineTransaction;
 import static io.polarj.platform.sim.mutation.Site.at;
 
+import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.instance.EngineBounds;
+import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.ReceiptTable;
+import io.polarj.engine.trx.Transactions;
 import io.polarj.engine.trx.UndoSegments.Loser;
 import io.polarj.platform.sim.mutation.Mutation;
 import java.util.List;

@@ -80,7 +80,11 @@ public record Plan(long seed, int rounds, List<Fault> faults, Layout layout, Mut
   }
 
   public Rules rules() {
-    return Substitutes.RULES.and(FlushWatch.REDIRECTS).and(PurgeWatch.REDIRECTS).and(SmallLimits.REDIRECTS);
+    return Substitutes.RULES
+        .and(FlushWatch.REDIRECTS)
+        .and(PurgeWatch.REDIRECTS)
+        .and(SlowReaders.REDIRECTS)
+        .and(SmallLimits.REDIRECTS);
   }
 
   /** The faults to draw from, each as often as its weight. */

@@ -36,7 +36,14 @@ final class Pool {
   private final MemoryCtrlStore ctrlStore = new MemoryCtrlStore();
 
   /** {@code site} selects the addresses, and {@code prefix} begins the names of the machines. */
-  Pool(SimOs os, Tcp tcp, int site, String prefix, int hostCount, Settings settings, RandomStream random) {
+  Pool(
+      SimOs os,
+      Tcp tcp,
+      int site,
+      String prefix,
+      int hostCount,
+      Settings settings,
+      RandomStream random) {
     this.os = os;
     this.tcp = tcp;
     this.settings = settings;

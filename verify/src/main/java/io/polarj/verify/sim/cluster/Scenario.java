@@ -102,7 +102,7 @@ final class Scenario {
             campaign,
             new Cluster(pool, UnaryOperator.identity(), random.split("default instance")));
     switch (plan.layout()) {
-      case SINGLE -> {}
+      case SINGLE, FIFTEEN_REPLICAS -> {}
       case TWO_INSTANCES ->
           start(campaign, new SecondInstance(pool).create(random.split("second instance")));
       case STANDBY -> {

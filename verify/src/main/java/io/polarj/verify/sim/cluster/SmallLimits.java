@@ -1,15 +1,14 @@
 package io.polarj.verify.sim.cluster;
 
 import io.polarj.engine.alter.SortSpace;
-import io.polarj.engine.trx.PurgeLag;
 import io.polarj.verify.sim.rewrite.Redirect;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Scales down the sizes from which work is divided. The clients' small tables then reach
- * parallel scans and the stages of long builds (D5).
+ * Scales down the sizes from which work is divided. The clients' small tables then reach parallel
+ * scans and the stages of long builds (D5).
  */
 @NullMarked
 public final class SmallLimits {
@@ -19,7 +18,10 @@ public final class SmallLimits {
           Redirect.of("io/polarj/engine/alter/SortSpace", "threads", SmallLimits.class),
           Redirect.of("io/polarj/engine/alter/SortSpace", "stageBytes", SmallLimits.class));
 
-  private static final long STAGE_NANOS = 50_000_000;
+  private static final long PAUSE_NANOS = 400_000_000;
+  private static final int STAGES_PER_PAUSE = 5;
+
+  private static int stages;
 
   private SmallLimits() {}
 
@@ -31,9 +33,11 @@ public final class SmallLimits {
     return 2;
   }
 
-  /** Each stage calls this once. The pause lets writers and faults meet the build. */
+  /** Each stage calls this once. An occasional pause lets writers and faults meet the build. */
   public static long stageBytes(SortSpace space) {
-    LockSupport.parkNanos(STAGE_NANOS);
+    if (++stages % STAGES_PER_PAUSE == 0) {
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
     return 16 << 10;
   }
 }

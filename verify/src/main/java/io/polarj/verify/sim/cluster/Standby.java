@@ -53,7 +53,15 @@ final class Standby {
     Machine machine = source.tcp().attach(new Machine(os, "gateway", "127.0.0.11"));
     gateway = machine.start("proxy");
     gateway.loop().execute(() -> new SimProxy(source.tcp(), gateway, source.identity(), settings));
-    Pool pool = new Pool(os, source.tcp(), 2, "standby-", Layout.STANDBY.hosts(), settings, random.split("pool"));
+    Pool pool =
+        new Pool(
+            os,
+            source.tcp(),
+            2,
+            "standby-",
+            Layout.STANDBY.hosts(),
+            settings,
+            random.split("pool"));
     pool.create();
     cluster = new Cluster(pool, UnaryOperator.identity(), random);
     Address entry = new Address(machine.address(), SimProxy.port(source.identity()));
