@@ -24,7 +24,8 @@ final class InstanceSteps {
   private static final List<String> NAMES = List.of("i", "j", "x");
 
   private static final String CREATE =
-      "instance create --from --restore --backup --allow-missing-cold --replicas --port --protect --set";
+      "instance create --from --restore --backup --allow-missing-cold --replicas --port --protect"
+          + " --set --trusted";
 
   static final List<Step> STEPS =
       List.of(
@@ -96,6 +97,7 @@ final class InstanceSteps {
     Site site = estate.anyRunning();
     String name = estate.any(NAMES);
     anyOptions(estate, call, site, name);
+    call.flag("--trusted", estate.oneIn(4));
     if (!estate.backups.isEmpty() && estate.oneIn(2)) {
       Backup backup = estate.any(estate.backups);
       call.option("--restore", backup.target())
