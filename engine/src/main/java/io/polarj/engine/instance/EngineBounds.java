@@ -28,6 +28,11 @@ public final class EngineBounds {
     components.kernel.throttle().followReplicas(pacedLsn, maxLagBytes);
   }
 
+  /** Whether writers pause because the checkpoint is too old, for any reason. */
+  public boolean writersAwaitCheckpoint() {
+    return components.kernel.throttle().awaitsCheckpoint();
+  }
+
   /** Sets an LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */
   public void purgeHorizon(LongSupplier bound) {
     components.purge.remoteBound(bound);

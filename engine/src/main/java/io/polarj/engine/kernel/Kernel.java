@@ -220,7 +220,14 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
     fork.commit();
     throttle =
         new WriteThrottle(
-            log, appender, pool, flusher, checkpointer, reserve, settings.maxCheckpointAgeBytes());
+            log,
+            appender,
+            pool,
+            flusher,
+            environment.flushBound(),
+            checkpointer,
+            reserve,
+            settings.maxCheckpointAgeBytes());
     recovery = new PageRecovery(pool, pending, flusher, log, recoveredLsn, redo::closing);
     spaces = new Spaces(tablespaces, allocator, pool, log, throttle, this::innerMtr);
     spaceMaintenance =

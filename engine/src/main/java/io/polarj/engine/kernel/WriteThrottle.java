@@ -3,6 +3,7 @@ package io.polarj.engine.kernel;
 import io.polarj.engine.api.WriteDelay;
 import io.polarj.engine.background.Backpressure;
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Flusher;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.recovery.Checkpointer;
@@ -43,6 +44,7 @@ public final class WriteThrottle {
   private final LogAppender appender;
   private final BufferPool pool;
   private final Flusher flusher;
+  private final FlushBound flushBound;
   private final Checkpointer checkpointer;
   private final SpaceReserve reserve;
   private final Lag checkpoint;
@@ -57,6 +59,7 @@ public final class WriteThrottle {
       LogAppender appender,
       BufferPool pool,
       Flusher flusher,
+      FlushBound flushBound,
       Checkpointer checkpointer,
       SpaceReserve reserve,
       long maxCheckpointAgeBytes) {
@@ -64,6 +67,7 @@ public final class WriteThrottle {
     this.appender = appender;
     this.pool = pool;
     this.flusher = flusher;
+    this.flushBound = flushBound;
     this.checkpointer = checkpointer;
     this.reserve = reserve;
     checkpoint =
@@ -81,13 +85,16 @@ public final class WriteThrottle {
 
   /** Whether writers currently pause for that work. */
   public boolean delays(WriteDelay cause) {
-    Lag lag =
-        switch (cause) {
-          case FLUSHING -> checkpoint;
-          case PURGE -> purge;
-          case REPLICAS -> replicas;
-        };
-    return lag.pauseNanos() > 0;
+    boolean flushIsHeld = log.newestLsn() - flushBound.lsn() > checkpoint.limit / 16;
+    return switch (cause) {
+      case FLUSHING -> awaitsCheckpoint() && !flushIsHeld;
+      case PURGE -> purge.pauseNanos() > 0;
+      case REPLICAS -> replicas.pauseNanos() > 0 || (awaitsCheckpoint() && flushIsHeld);
+    };
+  }
+
+  public boolean awaitsCheckpoint() {
+    return checkpoint.pauseNanos() > 0;
   }
 
   /** A writer calls this before each row change, while it holds no page. */

@@ -90,6 +90,18 @@ class PurgePaceTest {
   }
 
   @Test
+  void aCheckpointThatReplicasHoldIsReportedAsTheirDelay() {
+    engine.bounds().flushBound(() -> 0);
+    while (!engine.bounds().writersAwaitCheckpoint()) {
+      rewrite();
+    }
+
+    assertThat(engine.status().counters())
+        .containsEntry(WriteDelay.REPLICAS.counter(), 1L)
+        .containsEntry(WriteDelay.FLUSHING.counter(), 0L);
+  }
+
+  @Test
   void neitherAnOldSnapshotNorItsEndSlowsWritersDown() {
     Transaction reader = Fixture.begin(engine);
     Table table = Fixture.open(engine, reader);

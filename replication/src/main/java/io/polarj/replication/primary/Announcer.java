@@ -286,7 +286,7 @@ public final class Announcer {
   /** Whether the lease may be renewed. A replica that is too slow would stall the primary. */
   private boolean keepsUp(Session session, long durable) {
     boolean slow =
-        durable - session.flushLsn() > settings.maxLagBytes()
+        durable - session.flushLsn() > pace.allowedLagBytes(log.awaitsCheckpoint())
             || now() - session.progressAtNanos > settings.stallNanos();
     if (slow && !session.refusedRenewal) {
       LOG.warn(

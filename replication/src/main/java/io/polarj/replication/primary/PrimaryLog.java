@@ -33,6 +33,11 @@ public interface PrimaryLog {
     return true;
   }
 
+  /** Whether writers pause because the checkpoint is too old. */
+  default boolean awaitsCheckpoint() {
+    return false;
+  }
+
   /** LSN of the newest durable commit. */
   long commitLsn();
 

@@ -84,6 +84,11 @@ public final class PrimaryReplication implements AutoCloseable {
     }
 
     @Override
+    public boolean awaitsCheckpoint() {
+      return engineBounds.writersAwaitCheckpoint();
+    }
+
+    @Override
     public long commitLsn() {
       return Math.max(0, engineBounds.durableCommitLsn());
     }

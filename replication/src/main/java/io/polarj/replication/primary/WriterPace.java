@@ -26,6 +26,14 @@ final class WriterPace {
     this.maxLagBytes = maxLagBytes;
   }
 
+  /**
+   * The lag at which a replica loses its lease. A straggler keeps hot pages from being flushed, so
+   * it can stop the writers at the checkpoint's limit before it reaches its own.
+   */
+  long allowedLagBytes(boolean writersAwaitCheckpoint) {
+    return writersAwaitCheckpoint && !holding ? maxLagBytes / 4 : maxLagBytes;
+  }
+
   /** The LSN that writers must not leave too far behind, or {@code Long.MAX_VALUE}. */
   long pacedLsn(Collection<Session> sessions, long durableLsn, long nowNanos) {
     long slowest = Long.MAX_VALUE;

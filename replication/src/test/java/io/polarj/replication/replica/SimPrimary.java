@@ -21,6 +21,7 @@ final class SimPrimary {
   final SimNetwork network;
   final Announcer announcer;
   ReplicationBounds bounds = ReplicationBounds.HOLD;
+  boolean checkpointIsTooOld;
   long windowLsn = Long.MAX_VALUE;
   boolean acceptsIdle;
   int attachRequests;
@@ -41,6 +42,11 @@ final class SimPrimary {
         new Announcer(
             loop,
             new PrimaryLog() {
+              @Override
+              public boolean awaitsCheckpoint() {
+                return checkpointIsTooOld;
+              }
+
               @Override
               public boolean awaitsReplicas() {
                 return awaitsReplicas;

@@ -69,6 +69,25 @@ final class WriterPaceSimulationTest {
     assertThat(world.replicas.getLast().generations).isOne();
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false, 1", "true, true, 1", "true, false, 2"})
+  void onlyAStragglerThatHoldsTheCheckpointIsEvictedBelowTheLimit(
+      boolean checkpointIsTooOld, boolean allLag, int generations) {
+    SimWorld world = world(6, 2);
+    world.replicas.getFirst().slowNanos = 10 * SLOW_NANOS;
+    world.replicas.getLast().slowNanos = allLag ? 10 * SLOW_NANOS : SLOW_NANOS / 20;
+    world.primary.checkpointIsTooOld = checkpointIsTooOld;
+    for (int tick = 0; tick < 60; tick++) {
+      world.primary.write(10_000);
+      world.run(TICK);
+    }
+
+    world.run(4000 * MILLI);
+
+    assertThat(world.replicas.getFirst().generations).isEqualTo(generations);
+    assertThat(world.replicas.getLast().generations).isOne();
+  }
+
   @Test
   void aReplicaThatStaysSlowIsEvictedOnceTheOthersHaveRecovered() {
     SimWorld world = world(5, 2);
