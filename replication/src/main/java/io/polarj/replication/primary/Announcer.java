@@ -194,6 +194,9 @@ public final class Announcer {
   }
 
   private void register(Link from, Attach attach) {
+    if (pace.excludes(attach.nodeId(), now())) {
+      return; // The replica repeats its request.
+    }
     Session session = new Session(++lastReplicaId, attach, from, now());
     session.leaseDeadlineNanos = now() + settings.evictionNanos();
     sessions.put(session.replicaId, session);
@@ -329,6 +332,9 @@ public final class Announcer {
           session.name,
           session.appliedLsn);
       sessions.remove(session.replicaId);
+      if (session.refusedRenewal && log.awaitsCheckpoint()) {
+        pace.exclude(session.nodeId, now());
+      }
       session.link.send(new NotAttached(log.epoch(), session.replicaId));
     }
     publishBounds();

@@ -1,6 +1,8 @@
 package io.polarj.replication.primary;
 
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,6 +21,7 @@ final class WriterPace {
   private static final int LAGGING_DIVISOR = 16;
 
   private final long maxLagBytes;
+  private final Map<Long, Long> excludedUntilNanos = new HashMap<>();
   private boolean holding;
   private long heldUntilNanos;
 
@@ -32,6 +35,16 @@ final class WriterPace {
    */
   long allowedLagBytes(boolean writersAwaitCheckpoint) {
     return writersAwaitCheckpoint && !holding ? maxLagBytes / 4 : maxLagBytes;
+  }
+
+  /** Keeps an evicted straggler out for a while, because it would hold the checkpoint again. */
+  void exclude(long nodeId, long nowNanos) {
+    excludedUntilNanos.put(nodeId, nowNanos + HOLD_NANOS);
+  }
+
+  boolean excludes(long nodeId, long nowNanos) {
+    excludedUntilNanos.values().removeIf(until -> nowNanos - until >= 0);
+    return excludedUntilNanos.containsKey(nodeId);
   }
 
   /** The LSN that writers must not leave too far behind, or {@code Long.MAX_VALUE}. */

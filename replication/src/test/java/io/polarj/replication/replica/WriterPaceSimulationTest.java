@@ -84,6 +84,10 @@ final class WriterPaceSimulationTest {
 
     world.run(4000 * MILLI);
 
+    world.primary.write(100);
+    world.run(100 * MILLI);
+    assertThat(world.primary.bounds.flushLsn() >= world.volume.durable).isEqualTo(generations > 1);
+    world.run(15_000 * MILLI);
     assertThat(world.replicas.getFirst().generations).isEqualTo(generations);
     assertThat(world.replicas.getLast().generations).isOne();
   }
