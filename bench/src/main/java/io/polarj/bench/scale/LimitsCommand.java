@@ -124,16 +124,18 @@ public final class LimitsCommand implements Callable<Integer> {
   }
 
   private List<Limit> measure(ScaleCluster cluster, Load load)
-      throws SQLException, InterruptedException {
+      throws IOException, SQLException, InterruptedException {
     Endpoint primary = cluster.primary();
     load.dataset.load(primary, Runtime.getRuntime().availableProcessors(), 1, SILENT);
     cacheOnReplica(cluster.replica(), load.dataset);
+    StageMeter onPrimary = meter(cluster, "primary");
+    StageMeter onReplica = meter(cluster, "replica");
     List<Limit> limits = new ArrayList<>();
     load.clients.run(
         primary,
         second -> {
           if (second >= warmupSeconds) {
-            limits.addAll(observe(cluster));
+            limits.addAll(observe(onPrimary, onReplica));
           }
           return second >= warmupSeconds;
         });
@@ -164,10 +166,10 @@ public final class LimitsCommand implements Callable<Integer> {
     }
   }
 
-  private List<Limit> observe(ScaleCluster cluster) {
+  private List<Limit> observe(StageMeter primary, StageMeter replica) {
     try {
-      StageMeter primary = meter(cluster, "primary");
-      StageMeter replica = meter(cluster, "replica");
+      primary.record();
+      replica.record();
       primary.begin();
       replica.begin();
       Thread.sleep(Duration.ofSeconds(seconds));

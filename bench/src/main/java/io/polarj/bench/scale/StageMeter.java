@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordedMethod;
+import jdk.jfr.consumer.RecordedThread;
 import jdk.jfr.consumer.RecordingFile;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,7 +24,8 @@ import org.jspecify.annotations.NullMarked;
 final class StageMeter {
   /** The threads whose number grows with the clients or the cores. Linux truncates the names. */
   private static final Pattern POOLS =
-      Pattern.compile("mysql.*|.*-work.*|GC Thread|G1 .*|C[12] Compiler.*|JFR .*|Attach .*");
+      Pattern.compile(
+          "mysql.*|.*-work.*|ForkJoin.*|GC Thread|G1 .*|C[12] Compiler.*|JFR .*|Attach .*");
 
   /** The work under this class would spread over further cores, so it is not serial. */
   private static final String WORKERS = Workers.class.getName();
@@ -37,11 +40,19 @@ final class StageMeter {
 
   private final ProcessProbe probe;
   private final Path recording;
+  private final Map<String, Long> idleInstances;
   private ProcessMeter meter;
 
+  /** The node must be idle, so that it has no objects of statements. */
   StageMeter(ProcessProbe probe, Path recording) throws IOException, InterruptedException {
     this.probe = probe;
     this.recording = recording;
+    idleInstances = probe.liveInstances();
+    meter = new ProcessMeter(probe.process().pid());
+  }
+
+  /** Starts to sample the locks. */
+  void record() throws IOException, InterruptedException {
     Files.deleteIfExists(recording);
     probe.jcmd(
         "JFR.start",
@@ -50,7 +61,6 @@ final class StageMeter {
         "+jdk.CPUTimeSample#enabled=true",
         "+jdk.CPUTimeSample#throttle=4ms",
         "+jdk.CPUTimeSample#stackTrace=true");
-    meter = new ProcessMeter(probe.process().pid());
   }
 
   /** Restarts the measurement of the threads, so that several nodes have the same interval. */
@@ -76,7 +86,9 @@ final class StageMeter {
     return new Result(cpuNanos, stages);
   }
 
-  /** A lock is global if its class has one instance. Its time follows from its share of samples. */
+  /**
+   * A lock is global if its class has one lasting instance. Its share of samples gives its time.
+   */
   Result withLocks(Result threads) throws IOException, InterruptedException {
     probe.jcmd("JFR.stop", "name=stages", "filename=" + recording);
     Map<String, Long> instances = probe.liveInstances();
@@ -94,11 +106,12 @@ final class StageMeter {
           List<RecordedFrame> frames = sample.getStackTrace().getFrames();
           List<RecordedFrame> serial =
               frames.stream().takeWhile(frame -> !className(frame).equals(WORKERS)).toList();
-          String thread = "thread " + ProcessMeter.threadName(sample.getThread().getOSName());
+          String thread = "thread " + threadName(sample);
           byThread.merge(thread, 1L, Long::sum);
           shared.merge(thread, serial.size() < frames.size() ? 1L : 0, Long::sum);
           serial.stream()
               .filter(frame -> instances.getOrDefault(className(frame), 0L) == 1)
+              .filter(frame -> idleInstances.containsKey(className(frame)))
               .filter(frame -> isLocked(frame, sections))
               .map(StageMeter::className)
               .distinct()
@@ -118,6 +131,14 @@ final class StageMeter {
       stages.put("lock " + name, threads.cpuNanos * lock.getValue() / samples);
     }
     return new Result(threads.cpuNanos, stages);
+  }
+
+  /** The recorder may have no name for a thread that has ended. */
+  private static String threadName(RecordedEvent sample) {
+    return Optional.ofNullable(sample.getThread())
+        .map(RecordedThread::getOSName)
+        .map(ProcessMeter::threadName)
+        .orElse("");
   }
 
   private static String className(RecordedFrame frame) {
