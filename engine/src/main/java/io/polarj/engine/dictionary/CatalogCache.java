@@ -134,7 +134,10 @@ public final class CatalogCache implements Catalog {
       unreadFrom = Long.MAX_VALUE;
     }
     List<Long> dropped = publish(all, OptionalLong.of(unreadFrom), newVersion, _ -> {});
-    loadMore();
+    // Otherwise even the first step could include a table with thousands of partitions.
+    if (dictionary.tableIds(0, TABLES_PER_STEP).size() < TABLES_PER_STEP) {
+      loadMore();
+    }
     return dropped;
   }
 

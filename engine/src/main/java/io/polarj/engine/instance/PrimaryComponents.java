@@ -247,7 +247,7 @@ final class PrimaryComponents {
     rollbacks.start();
     suspended.start();
     Map<Long, List<Integer>> unlistedRoots = buildCheckpoints.unlistedRoots();
-    purge.startAfter(headStart);
+    purge.startAfter(this.headStart);
     flashback.start();
     lsm.start();
     maintenance.start(catalog, dictionary, unlistedRoots, transactions.rowLocks());

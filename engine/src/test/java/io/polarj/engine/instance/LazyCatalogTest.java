@@ -33,12 +33,12 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A start reads a fixed number of tables, and answers for the others as if it had read them. */
+/** A start skips the tables of a large database, and answers as if it had read them. */
 @NullMarked
 class LazyCatalogTest {
   private static final EngineConfig CONFIG = EngineConfig.small().withBufferPoolBytes(64 << 20);
 
-  /** The tables that a start reads. */
+  /** A start reads the tables only if there are fewer. */
   private static final int FIRST = 256;
 
   private static final List<String> NAMES = IntStream.range(0, 8).mapToObj(i -> "t" + i).toList();
@@ -93,12 +93,10 @@ class LazyCatalogTest {
   }
 
   @Test
-  void startReadsAFixedNumberOfTablesFromLevel07On() {
+  void startOfALargeDatabaseReadsNoTableFromLevel07On() {
     assertThat(tablesReadByAStart()).isEqualTo(FIRST + NAMES.size());
     primary.raiseFormatLevel(FormatLevel.V0_7);
-    assertThat(tablesReadByAStart()).isEqualTo(FIRST);
-    fill(FIRST, 3 * FIRST);
-    assertThat(tablesReadByAStart()).isEqualTo(FIRST);
+    assertThat(tablesReadByAStart()).isZero();
   }
 
   /** Purge reads further tables, but on its own thread. */
@@ -222,7 +220,7 @@ class LazyCatalogTest {
     started.reload(0);
 
     assertThat(started.coldTables()).extracting(StoredTable::id).containsExactly(stored.id());
-    assertThat(started.loaded().byId()).hasSize(FIRST + 1);
+    assertThat(started.loaded().byId()).hasSize(1);
   }
 
   @Test

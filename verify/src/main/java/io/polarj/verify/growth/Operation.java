@@ -97,11 +97,10 @@ record Operation(
         command("add-replica", Operation::addReplica).growingWith(ACCOUNTS, DATA).mounting(),
         command("switchover", Specimen::switchOver).growingWith(CONNECTIONS),
         new Operation(
-                "restart",
-                1,
-                Specimen::restart,
-                Set.of(DATA, ACCOUNTS, CONNECTIONS, INSTANCES, SNAPSHOTS))
-            .mounting());
+            "restart",
+            1,
+            Specimen::restart,
+            Set.of(DATA, TABLES, PARTITIONS, ACCOUNTS, CONNECTIONS, INSTANCES, SNAPSHOTS)));
   }
 
   private static Operation sql(String name, String... statements) {
