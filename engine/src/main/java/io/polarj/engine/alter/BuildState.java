@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param stages the finished parts of the scan
  * @param mergedTrees the number of complete trees
  * @param mergedKey the next tree has its records up to this key; null if it has none
+ * @param mergedRecords about how many those are, for the progress report
  */
 @NullMarked
 public record BuildState(
@@ -30,7 +31,8 @@ public record BuildState(
     int runFile,
     List<Stage> stages,
     int mergedTrees,
-    byte @Nullable [] mergedKey) {
+    byte @Nullable [] mergedKey,
+    long mergedRecords) {
   private static final int VERSION = 1;
 
   /**
@@ -53,7 +55,7 @@ public record BuildState(
       stage.runRoots.forEach(out::putInt);
     }
     putKey(out.putInt(mergedTrees), mergedKey);
-    return out.toByteArray();
+    return out.putLong(mergedRecords).toByteArray();
   }
 
   private static void putKey(MessageWriter out, byte @Nullable [] key) {
@@ -75,7 +77,8 @@ public record BuildState(
           in.getInt(),
           Stream.generate(() -> stage(in)).limit(in.getCount(Integer.BYTES)).toList(),
           in.getInt(),
-          key(in));
+          key(in),
+          in.getLong());
     } catch (MalformedMessageException e) {
       throw new EngineException.Corruption("the checkpoint of a build: " + e.getMessage());
     }

@@ -128,11 +128,9 @@ public final class OnlineBuild implements AutoCloseable {
         }
         catchUp(space);
       }
-      for (long merged = 0; runs.mergingTree() < loaders.size(); catchUp(space)) {
-        int tree = runs.mergingTree();
-        progress.resume("building indexes", rows * loaders.size(), rows * tree + merged);
-        long limit = Math.max(rows / MAX_STAGES, space.stageBytes() / RECORD_BYTES);
-        merged = mergeStage(tree, limit, threads) ? 0 : merged + limit;
+      while (runs.mergingTree() < loaders.size()) {
+        mergeStage(Math.max(rows / MAX_STAGES, space.stageBytes() / RECORD_BYTES), threads);
+        catchUp(space);
       }
       if (inherited.isPresent()) {
         catchUp(space); // The backlog counts only what has changed on this primary.
@@ -178,8 +176,9 @@ public final class OnlineBuild implements AutoCloseable {
     }
   }
 
-  /** Returns whether the tree is complete. */
-  private boolean mergeStage(int tree, long maxRecords, BuildThreads threads) {
+  private void mergeStage(long maxRecords, BuildThreads threads) {
+    int tree = runs.mergingTree();
+    progress.resume("building indexes", rows * loaders.size(), rows * tree + runs.mergedRecords());
     TreeLoader loader = loaders.get(tree);
     runs.mergedUpTo(loader.continueAtEnd()); // An interrupted stage has appended more.
     boolean complete =
@@ -188,8 +187,9 @@ public final class OnlineBuild implements AutoCloseable {
     runs.mergedUpTo(loader.continueAtEnd());
     if (complete) {
       runs.treeIsMerged();
+    } else {
+      runs.stageIsMerged(maxRecords);
     }
-    return complete;
   }
 
   private void appendOrInsert(int tree, byte[] key, byte[] value) {

@@ -30,6 +30,7 @@ final class StoredRuns {
   private int file;
   private int mergedTrees;
   private byte @Nullable [] mergedKey;
+  private long mergedRecords;
 
   /** The trees below {@code firstTree} receive their records directly. */
   StoredRuns(BuildCheckpoint checkpoint, int firstTree, int trees) {
@@ -43,11 +44,14 @@ final class StoredRuns {
           file = state.runFile();
           mergedTrees = state.mergedTrees();
           mergedKey = state.mergedKey();
+          mergedRecords = state.mergedRecords();
         });
   }
 
   void save(List<ReadView> views, long rows) {
-    checkpoint.save(new BuildState(views, rows, file, List.copyOf(stages), mergedTrees, mergedKey));
+    checkpoint.save(
+        new BuildState(
+            views, rows, file, List.copyOf(stages), mergedTrees, mergedKey, mergedRecords));
   }
 
   boolean isEmpty() {
@@ -116,8 +120,18 @@ final class StoredRuns {
     }
   }
 
+  /** About how many records the finished stages have merged into the current tree. */
+  long mergedRecords() {
+    return mergedRecords;
+  }
+
+  void stageIsMerged(long records) {
+    mergedRecords += records;
+  }
+
   void treeIsMerged() {
     mergedKey = null;
+    mergedRecords = 0;
     if (++mergedTrees == trees) {
       file = 0;
     }

@@ -83,9 +83,17 @@ class ResumedBuildTest {
     Ledger ledger = new Ledger(engine, true, ROWS, 1);
     attempt(change, ledger, state -> state.contains(READING) && percent(state) == 99);
 
-    assertThat(percentsRead(change)).allMatch(percent -> percent > 50);
+    assertThat(percents(change, READING)).allMatch(percent -> percent > 50);
     assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
     assertNothingIsLeft();
+  }
+
+  @Test
+  void progressContinuesWithinAnIndex() {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    attempt(Change.ADD_INDEXES, ledger, state -> state.contains(MERGING) && percent(state) > 27);
+
+    assertThat(percents(Change.ADD_INDEXES, MERGING).getFirst()).isGreaterThan(20);
   }
 
   @Test
@@ -96,7 +104,7 @@ class ResumedBuildTest {
     attempt(Change.REBUILD, new Ledger(engine, true, ROWS, 1), state -> state.contains(MERGING));
 
     assertNothingIsLeft();
-    assertThat(percentsRead(Change.REBUILD)).anyMatch(percent -> percent > 0 && percent < 10);
+    assertThat(percents(Change.REBUILD, READING)).anyMatch(percent -> percent > 0 && percent < 10);
   }
 
   @Test
@@ -153,7 +161,7 @@ class ResumedBuildTest {
     Ledger ledger = new Ledger(engine, true, ROWS, 1);
     attempt(first, ledger, state -> state.contains(MERGING));
 
-    assertThat(percentsRead(second)).anyMatch(percent -> percent > 0 && percent < 10);
+    assertThat(percents(second, READING)).anyMatch(percent -> percent > 0 && percent < 10);
     assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
     assertNothingIsLeft();
   }
@@ -206,11 +214,11 @@ class ResumedBuildTest {
     ObservedDdl.alter(engine, change.of(engine), observer);
   }
 
-  /** Completes the change, and returns the progress that its scan has reported. */
-  private List<Integer> percentsRead(Change change) {
+  /** Completes the change, and returns the progress that it has reported in that phase. */
+  private List<Integer> percents(Change change, String phase) {
     List<String> states = new ArrayList<>();
     alter(change, states::add);
-    return states.stream().filter(it -> it.contains(READING)).map(it -> percent(it)).toList();
+    return states.stream().filter(it -> it.contains(phase)).map(it -> percent(it)).toList();
   }
 
   private static int percent(String state) {
