@@ -636,6 +636,7 @@ class BackupTest {
     archive.catchUp();
     database.backUp(repository);
     try (LocalDatabase restored = restore(plan(new RestorePoint.Lsn(fork)))) {
+      restored.insert(3, 1); // Without durable redo of its own, it is a prefix of the old history.
       restored.archive(repository, AMPLE).catchUp();
     }
     for (String key : List.of(base.key(), plan(LATEST).head().key())) {
@@ -645,7 +646,7 @@ class BackupTest {
           .hasMessageContainingAll(key, "nothing was pruned");
       Files.move(away, target.resolve(key));
     }
-    assertThat(ids(LATEST)).containsExactly(1L);
+    assertThat(ids(LATEST)).containsExactly(1L, 3L);
   }
 
   @Test
