@@ -16,8 +16,7 @@ measure() { # NAME URL PIDS
   for workload in $WORKLOADS; do
     times=(--time "$TIME" --warmup "$warmup" --max-warmup $((warmup > MAX_WARMUP ? warmup : MAX_WARMUP)))
     if [ "$workload" = tpcc ]; then
-      "$home/bin/polarj" bench compare "$1=$2" --reuse --workloads tpcc --warehouses 2 --threads 8 \
-        --rounds 1 "${times[@]}"
+      tpcc "$home" "$1=$2" "${times[@]}"
     else
       cost "$home" "$1=$2" --pids "$1=$3" --workloads "oltp_$workload" "${times[@]}"
     fi

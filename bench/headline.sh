@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Measures the README's sysbench figures. Each server is new, and runs alone on the machine.
+# Measures sysbench and TPC-C on PolarJ and its peers. Each server is new, and runs alone on the machine.
 #   bench/headline.sh DIRECTORY [SERVER...]
 # Servers: mariadb group galera single processes proxy (the default), and blocking. Results accumulate
 # in DIRECTORY/results.json, and the report is DIRECTORY/report.md. Ratios refer to the first server.
+# The further workload tpcc writes DIRECTORY/tpcc-SERVER.md.
 # Environment, with defaults: ROWS=400000 TIME=120 WARMUP=105 LATER_WARMUP=45 MAX_WARMUP=300 PORT=3406
-#   POOL=512M WORKLOADS='write_only read_write point_select'
+#   POOL=512M WORKLOADS='write_only read_write point_select' CACHES=DIRECTORY/caches
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bench/cluster-functions"
@@ -14,20 +15,24 @@ usage() { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
 directory=$(realpath -m -- "$1")
 shift
 for server; do [[ " $all blocking " = *" $server "* ]] || usage; done
-port=${PORT:-3406} pool=${POOL:-512M} data=$directory/data
+port=${PORT:-3406} pool=${POOL:-512M} data=$directory/data caches=${CACHES:-$directory/caches}
 [ ! -e "$data" ] || { echo "$data exists. Stop the server that uses it, and delete it." >&2; exit 1; }
 mkdir -p "$directory"
 
 measure() { # SERVER PORT PID_FILE...
-  local replicas=(--replicas "$1=$((port + 1)),$((port + 2))") warmup=${WARMUP:-105} workload
+  local replicas=(--replicas "$1=$((port + 1)),$((port + 2))") warmup=${WARMUP:-105} workload run
   [ "$1" != mariadb ] || replicas=()
   for workload in ${WORKLOADS:-write_only read_write point_select}; do
     echo "$1: $workload"
-    cost "$home" "$1=jdbc:mariadb://127.0.0.1:$2/bench" "${replicas[@]}" \
-      --pids "$1=$(cat "${@:3}" | xargs | tr ' ' ,)" --results "$directory/results.json" \
-      --workloads "oltp_$workload" --time "${TIME:-120}" --warmup "$warmup" \
-      --max-warmup $((warmup > ${MAX_WARMUP:-300} ? warmup : ${MAX_WARMUP:-300})) >"$directory/output"
-    sed '1,/^$/d' "$directory/output" >"$directory/report.md"
+    run=("$1=jdbc:mariadb://127.0.0.1:$2/bench" --time "${TIME:-120}" --warmup "$warmup"
+      --max-warmup $((warmup > ${MAX_WARMUP:-300} ? warmup : ${MAX_WARMUP:-300})))
+    if [ "$workload" = tpcc ]; then
+      tpcc "$home" "${run[@]}" --report "$directory/tpcc-$1.html" >"$directory/tpcc-$1.md"
+    else
+      cost "$home" "${run[@]}" "${replicas[@]}" --pids "$1=$(cat "${@:3}" | xargs | tr ' ' ,)" \
+        --results "$directory/results.json" --workloads "oltp_$workload" >"$directory/output"
+      sed '1,/^$/d' "$directory/output" >"$directory/report.md"
+    fi
     warmup=${LATER_WARMUP:-45}
   done
 }
@@ -41,10 +46,10 @@ peer() { # SERVER SCRIPT PID_FILE...
 }
 
 polarj() { # SERVER CLIENT_PORT OPTION...
-  prepare_caches "$home" "$directory/caches"
+  prepare_caches "$home" "$caches"
   trap 'remove_cluster "$home" "$data"' EXIT
   settings+=("buffer.pool.size = $pool" 'redo.age.max = 512M')
-  start_cluster "$home" "$directory/caches" "$data" "$port" "${@:3}"
+  start_cluster "$home" "$caches" "$data" "$port" "${@:3}"
   measure "$1" "$2" "$data/polarj.pid"
 }
 
@@ -61,4 +66,4 @@ for server in ${*:-$all}; do
     esac
   )
 done
-cat "$directory/report.md"
+[ ! -f "$directory/report.md" ] || cat "$directory/report.md"
