@@ -9,15 +9,12 @@ import io.polarj.platform.net.Network;
 import io.polarj.replication.ReplicationSettings;
 import io.polarj.replication.replica.ReplicaLink;
 import io.polarj.replication.replica.ReplicaNode;
-import io.polarj.verify.sim.hooks.Hooks;
-import io.polarj.verify.sim.os.SimOs;
-import io.polarj.verify.sim.os.SimProcess;
 import io.polarj.verify.sim.rewrite.Redirect;
 import java.lang.foreign.MemorySegment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,8 +31,7 @@ public final class FlushWatch {
           Redirect.of("io/polarj/engine/page/PageBytes", "seal", FlushWatch.class)
               .in("io/polarj/engine/buffer/PageWriter"));
 
-  private record Replica(SimProcess process, ReplicaNode node) {
-    /** Runs in the replica's process, whose clock decides whether its lease is valid. */
+  private record Replica(NodeProcess process, ReplicaNode node) {
     void requireApplied(long pageLsn) {
       if (node.serving() && node.appliedLsn() < pageLsn) {
         throw new AssertionError(
@@ -46,13 +42,8 @@ public final class FlushWatch {
   }
 
   private static final Map<Host, Replica> REPLICAS = new LinkedHashMap<>();
-  private static final Map<Long, Host> HOSTS_BY_PID = new LinkedHashMap<>();
 
   private FlushWatch() {}
-
-  static void watch(SimProcess node, Host host) {
-    HOSTS_BY_PID.put(node.pid(), host);
-  }
 
   public static ReplicaNode start(
       DatabaseStorage storage,
@@ -64,9 +55,8 @@ public final class FlushWatch {
       ReplicationSettings settings) {
     ReplicaNode node =
         ReplicaNode.start(storage, network, loop, primary, identity, config, settings);
-    SimProcess process = ((SimOs) Hooks.os()).process();
-    REPLICAS.put(
-        Objects.requireNonNull(HOSTS_BY_PID.get(process.pid())), new Replica(process, node));
+    NodeProcess process = NodeProcess.current().orElseThrow();
+    REPLICAS.put(process.host(), new Replica(process, node));
     return node;
   }
 
@@ -74,11 +64,9 @@ public final class FlushWatch {
   public static void seal(MemorySegment page) {
     PageBytes.seal(page);
     long lsn = PageBytes.lsn(page);
-    Host writer = HOSTS_BY_PID.get(((SimOs) Hooks.os()).process().pid());
-    List.copyOf(REPLICAS.entrySet()).stream()
-        .filter(each ->
-            writer != null && each.getKey().cluster().instanceId() == writer.cluster().instanceId())
-        .map(Map.Entry::getValue)
-        .forEach(replica -> replica.process().loop().execute(() -> replica.requireApplied(lsn)));
+    Optional<NodeProcess> writer = NodeProcess.current();
+    List.copyOf(REPLICAS.values()).stream()
+        .filter(replica -> writer.filter(replica.process::sharesDatabaseWith).isPresent())
+        .forEach(replica -> replica.process.check(() -> replica.requireApplied(lsn)));
   }
 }

@@ -89,7 +89,7 @@ final class Host {
   }
 
   private void runNode(SimProcess process) {
-    FlushWatch.watch(process, this);
+    NodeProcess.register(process, this);
     Path data = Path.of(toString());
     int port = cluster.primaryPort();
     try {

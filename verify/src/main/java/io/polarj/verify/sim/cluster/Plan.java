@@ -82,6 +82,7 @@ public record Plan(long seed, int rounds, List<Fault> faults, Layout layout, Mut
   public Rules rules() {
     return Substitutes.RULES
         .and(FlushWatch.REDIRECTS)
+        .and(LeaseWatch.REDIRECTS)
         .and(PurgeWatch.REDIRECTS)
         .and(SlowReaders.REDIRECTS)
         .and(SmallLimits.REDIRECTS);

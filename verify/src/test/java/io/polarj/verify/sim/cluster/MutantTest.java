@@ -28,11 +28,13 @@ class MutantTest {
   }
 
   @Test
-  void theWatchOnFlushesObservesCallsThatExist() throws IOException {
-    assertThat(FlushWatch.REDIRECTS).isNotEmpty();
-    for (Redirect redirect : FlushWatch.REDIRECTS) {
-      assertThat(membersUsedBy(redirect.callers()))
-          .contains(redirect.owner() + "." + redirect.method());
+  void theWatchesObserveCallsThatExist() throws IOException {
+    for (List<Redirect> watch : List.of(FlushWatch.REDIRECTS, LeaseWatch.REDIRECTS)) {
+      assertThat(watch).isNotEmpty();
+      for (Redirect redirect : watch) {
+        assertThat(membersUsedBy(redirect.callers()))
+            .contains(redirect.owner() + "." + redirect.method());
+      }
     }
   }
 
