@@ -228,7 +228,9 @@ public final class Kernel implements PageStore, MtrSource, AutoCloseable {
             checkpointer,
             reserve,
             settings.maxCheckpointAgeBytes());
-    recovery = new PageRecovery(pool, pending, flusher, log, recoveredLsn, redo::closing);
+    recovery =
+        new PageRecovery(
+            pool, pending, flusher, environment.flushBound(), log, recoveredLsn, redo::closing);
     spaces = new Spaces(tablespaces, allocator, pool, log, throttle, this::innerMtr);
     spaceMaintenance =
         new SpaceMaintenance(tablespaces, allocator, reserve, flusher, checkpointer, log.threads());

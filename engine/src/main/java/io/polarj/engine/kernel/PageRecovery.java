@@ -2,6 +2,7 @@ package io.polarj.engine.kernel;
 
 import io.polarj.engine.background.BackgroundThread;
 import io.polarj.engine.buffer.BufferPool;
+import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.buffer.Flusher;
 import io.polarj.engine.buffer.Frame;
 import io.polarj.engine.buffer.PendingRedo;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * The background part of recovery: loads every page that still has pending redo, one segment of the
  * log at a time. It then drops the segment, which lets the checkpoint pass it. While sessions
  * write, it pauses between segments whose pages are not yet due for flushing.
+ *
+ * <p>A new primary may write no page until its replicas follow it. Recovery then leaves part of the
+ * pool unused, because the start itself needs frames.
  *
  * <p>A page that cannot be read holds the checkpoint, and is retried in another pass over the log.
  */
@@ -32,6 +37,7 @@ final class PageRecovery {
   private final BufferPool pool;
   private final PendingRedo pending;
   private final Flusher flusher;
+  private final BooleanSupplier flushIsHeld;
   private final LogWriter log;
   private final BooleanSupplier closing;
   private final BackgroundThread thread;
@@ -57,12 +63,14 @@ final class PageRecovery {
       BufferPool pool,
       PendingRedo pending,
       Flusher flusher,
+      FlushBound flushBound,
       LogWriter log,
       long recoveredLsn,
       BooleanSupplier closing) {
     this.pool = pool;
     this.pending = pending;
     this.flusher = flusher;
+    this.flushIsHeld = () -> flushBound.lsn() < recoveredLsn;
     this.log = log;
     this.closing = closing;
     this.pausedAtLsn = recoveredLsn;
@@ -134,6 +142,7 @@ final class PageRecovery {
     int batch = Math.min(BATCH_PAGES, pool.prefetchLimit());
     for (int i = 0; i < pageIds.length && !thread.stopping(); i++) {
       if (i % batch == 0) {
+        awaitFrames();
         // The batch after this one, and at the start this one too.
         int end = Math.min(i + 2 * batch, pageIds.length);
         int start = i == 0 ? 0 : Math.min(i + batch, end);
@@ -147,6 +156,15 @@ final class PageRecovery {
         pass.unreadable.add(pageIds[i]);
         pass.failure = e;
       }
+    }
+  }
+
+  private void awaitFrames() {
+    while (flushIsHeld.getAsBoolean()
+        && pool.dirtyCount() > pool.frameCount() / 2
+        && !thread.stopping()
+        && !closing.getAsBoolean()) {
+      LockSupport.parkNanos(this, RECHECK_NANOS);
     }
   }
 
