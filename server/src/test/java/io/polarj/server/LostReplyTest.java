@@ -523,6 +523,17 @@ final class LostReplyTest {
     }
   }
 
+  /** The durable LSN may lie inside a group, which the successor's history then lacks. */
+  @Test
+  void ticketsNameTheEndOfACommitAndNotTheDurableLsn() throws Exception {
+    try (FaultyLinkNode node = start(FormatLevel.NEWEST)) {
+      LogPosition before = node.engine().visiblePosition();
+      node.engine().kernel().flushAndCheckpoint();
+      LogPosition ticket = node.engine().receipts().orElseThrow().position();
+      assertThat(ticket.lsn()).isBetween(before.lsn(), node.engine().visiblePosition().lsn());
+    }
+  }
+
   /** As after the promotion of a standby that lacked the end of the log. */
   @Test
   void aCommandFromAnotherHistoryHasNoKnownOutcome() throws Exception {

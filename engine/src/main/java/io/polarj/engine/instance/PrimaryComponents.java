@@ -171,7 +171,7 @@ final class PrimaryComponents {
             kernel, dictionary.tree(), hostClock, PrimaryWindow.usedMicros(dictionary, segments));
     dictionary.clock(clock::wallMillis);
     transactions = new Transactions(table, undo, segments, kernel, clock, recovered.receipts());
-    receipts = new PrimaryReceipts(recovered.receipts(), kernel.redo());
+    receipts = new PrimaryReceipts(recovered.receipts(), transactions);
     transactions.lockWaitMillis(config.lockWaitSeconds() * 1000L);
     catalog = definitions.catalog(dictionary);
     RowHistory history = new RowHistory(this::tableById, table);

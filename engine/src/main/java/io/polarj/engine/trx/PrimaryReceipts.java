@@ -13,11 +13,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class PrimaryReceipts implements Receipts {
   private final ReceiptTable table;
+  private final Transactions transactions;
   private final RedoLog log;
 
-  public PrimaryReceipts(ReceiptTable table, RedoLog log) {
+  public PrimaryReceipts(ReceiptTable table, Transactions transactions) {
     this.table = table;
-    this.log = log;
+    this.transactions = transactions;
+    this.log = transactions.log();
   }
 
   @Override
@@ -38,9 +40,10 @@ public final class PrimaryReceipts implements Receipts {
     ((EngineTransaction) transaction).receipt(receipt);
   }
 
+  /** Not the durable LSN: that may lie inside a group, which a successor would discard. */
   @Override
   public LogPosition position() {
-    return log.timelines().positionAt(log.durableLsn());
+    return log.timelines().positionAt(transactions.newestDurableEnd());
   }
 
   @Override
