@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -223,6 +224,39 @@ class ReplicationTest {
       assertThat(replica.node().awaitServing(LONG_NANOS)).isTrue();
       assertThat(read(replica, 4)).isEqualTo(7L);
       assertThat(replica.node().status().rejoins()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aReadThatIsPreemptedWhileItWaitsForAPageReportsThatCause() throws Exception {
+    try (Cluster cluster = new Cluster(directory, SETTINGS)) {
+      PrimaryEngine primary = cluster.primary();
+      Accounts.create(primary, 10_000, 1);
+      primary.kernel().flushAndCheckpoint();
+      AtomicReference<Runnable> nextRead = new AtomicReference<>(() -> {});
+      Thread self = Thread.currentThread();
+      Replica replica =
+          cluster.replica(_ -> {
+            if (Thread.currentThread() == self) {
+              nextRead.getAndSet(() -> {}).run();
+            }
+          });
+      Transaction reader = Cluster.begin(replica.engine());
+      Table table = Accounts.open(replica.engine(), reader);
+      reader.openSnapshot();
+      nextRead.set(() -> {
+        primary.runDdl(
+            new DdlRequest(List.of(), false, null, null, 1, new DdlRequest.ReplicaWait(0, true)),
+            () -> {
+              primary.truncateTable(Accounts.SCHEMA, Accounts.TABLE, 1);
+              return null;
+            });
+        await().until(() -> replica.node().appliedLsn() >= primary.visiblePosition().lsn());
+      });
+      assertThatThrownBy(
+              () -> table.get(reader, table.def().primary(), new Object[] {1L}, ReadMode.SNAPSHOT))
+          .isInstanceOf(EngineException.Preempted.class);
+      reader.rollback();
     }
   }
 

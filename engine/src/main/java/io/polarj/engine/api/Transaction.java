@@ -84,6 +84,10 @@ public interface Transaction {
 
   boolean active();
 
+  /** Throws unless the transaction may continue. Rolls it back if a replica revoked its locks. */
+  @Internal
+  void requireActive();
+
   /** Whether the engine has rolled the transaction back, as it does with a deadlock victim. */
   boolean rolledBack();
 

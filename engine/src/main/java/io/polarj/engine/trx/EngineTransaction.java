@@ -475,7 +475,7 @@ public final class EngineTransaction implements Transaction {
     shared.waitForGraph().await(owner, place);
   }
 
-  /** Throws unless the transaction may continue. Rolls it back if a replica revoked its locks. */
+  @Override
   public void requireActive() {
     if (pastView != null) {
       snapshots.source().requireActive();

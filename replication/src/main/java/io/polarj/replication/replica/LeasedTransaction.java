@@ -6,6 +6,7 @@ import io.polarj.engine.api.QueuePlace;
 import io.polarj.engine.api.Savepoint;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.api.TransactionStatus;
+import io.polarj.engine.error.EngineException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -46,7 +47,7 @@ final class LeasedTransaction implements Transaction {
   <T> T read(Supplier<T> action) {
     T result;
     try {
-      result = action.get();
+      result = readUnlessPreempted(action);
     } catch (RuntimeException e) {
       if (!inner.active()) {
         release(); // The engine rolled back a pre-empted reader.
@@ -61,6 +62,16 @@ final class LeasedTransaction implements Transaction {
     }
     requireLease();
     return result;
+  }
+
+  /** DDL that pre-empts a reader does not wait for its current read, and may remove its pages. */
+  private <T> T readUnlessPreempted(Supplier<T> action) {
+    try {
+      return action.get();
+    } catch (EngineException.TableChanged e) {
+      inner.requireActive();
+      throw e;
+    }
   }
 
   /** Continues under a new attachment if the engine has found that no reader was affected. */
@@ -167,6 +178,12 @@ final class LeasedTransaction implements Transaction {
   @Override
   public boolean active() {
     return inner.active();
+  }
+
+  @Override
+  public void requireActive() {
+    inner.requireActive();
+    requireLease();
   }
 
   @Override
