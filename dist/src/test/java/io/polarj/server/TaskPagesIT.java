@@ -427,8 +427,10 @@ final class TaskPagesIT {
     page.sql("DROP TABLE orders");
     LongWait.until(
         "the archive has the DROP", () -> page.shell("polarj backup list --ddl").contains("DROP"));
+    page.sql(ORDERS[0], "INSERT INTO orders (id, total) VALUES (7, 1)");
     page.prepare("shop2");
     page.runRest();
+    assertThat(page.sql("SELECT SUM(total) FROM orders")).isEqualTo("51");
     page.connect(page.port(4406), "shop?user=root");
     assertThat(page.sql("SELECT SUM(total) FROM orders")).isEqualTo("100");
   }
