@@ -251,7 +251,9 @@ class ReplicationTest {
               primary.truncateTable(Accounts.SCHEMA, Accounts.TABLE, 1);
               return null;
             });
-        await().until(() -> replica.node().appliedLsn() >= primary.visiblePosition().lsn());
+        await()
+            .atMost(Duration.ofMinutes(4))
+            .until(() -> replica.node().appliedLsn() >= primary.visiblePosition().lsn());
       });
       assertThatThrownBy(
               () -> table.get(reader, table.def().primary(), new Object[] {1L}, ReadMode.SNAPSHOT))

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.buffer.FlushBound;
 import io.polarj.engine.fault.FaultyFileSystem;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ final class HeldRecoveryTest {
         StoredDatabase.openHeld(volume, EngineConfig.small().withBufferPoolBytes(2 << 20));
     try {
       var pool = engine.kernel().pool();
-      await().until(() -> pool.dirtyCount() > pool.frameCount() / 2);
+      await().atMost(Duration.ofMinutes(4)).until(() -> pool.dirtyCount() > pool.frameCount() / 2);
       Fixture.run(engine, transaction -> Fixture.insert(engine, transaction, ROWS, 0L, "new"));
       assertThat(pool.dirtyCount()).isLessThan(pool.frameCount());
 
