@@ -1,9 +1,11 @@
 package io.polarj.engine.buffer;
 
+import io.polarj.engine.page.PageBytes;
 import io.polarj.engine.page.PageSet;
 import io.polarj.engine.redo.GroupSections;
 import io.polarj.engine.redo.RedoGroup;
 import io.polarj.platform.spill.SpillSpace;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.agrona.collections.LongHashSet;
 
 /**
- * Redo that the stored pages may lack: the log that recovery has scanned, or the changes that a
- * replica's primary has not flushed. A page receives its changes when it is loaded.
+ * Redo that the stored pages may lack: the log that recovery has scanned, the changes that a
+ * replica's primary has not flushed, or a standby's batch. A page receives its changes when it is
+ * loaded.
  *
  * <p>The redo lies outside the heap in {@link RedoSegment}s, which spill to temporary files beyond
  * a memory limit. The heap holds one bit per page, and a filter per segment. Thread-safe; a search
@@ -89,6 +94,11 @@ public final class PendingRedo implements AutoCloseable {
     }
   }
 
+  /** Reads the stored version of a page. */
+  public interface PageRead {
+    void run() throws IOException;
+  }
+
   private final SegmentMemory memory;
 
   /** In LSN order. Replaced under the monitor. */
@@ -149,6 +159,33 @@ public final class PendingRedo implements AutoCloseable {
   public boolean contains(long pageId) {
     try (Changes changes = of(pageId)) {
       return changes != null && changes.firstAbove(0) != 0;
+    }
+  }
+
+  /** The pages with changes, in file order. No more redo may follow. */
+  public LongStream pageIds() {
+    List<RedoSegment> all = pinSealed(0, Long.MAX_VALUE);
+    try {
+      LongHashSet ids = new LongHashSet();
+      all.forEach(segment -> Arrays.stream(segment.pageIds(0)).forEach(ids::add));
+      return ids.stream().mapToLong(Long::longValue).sorted();
+    } finally {
+      all.forEach(RedoSegment::release);
+    }
+  }
+
+  /**
+   * Builds the newest version of a page that no pool caches. It runs {@code read} unless the
+   * changes initialize the page. Returns whether the stored version must be replaced.
+   */
+  public boolean replay(long pageId, MemorySegment page, PageRead read) throws IOException {
+    try (Changes changes = above(pageId, 0)) {
+      if (!changes.initialize(page)) {
+        read.run();
+      }
+      long storedLsn = PageBytes.lsn(page);
+      changes.applyTo(page);
+      return PageBytes.lsn(page) != storedLsn;
     }
   }
 

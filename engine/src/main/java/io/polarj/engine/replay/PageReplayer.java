@@ -1,6 +1,7 @@
 package io.polarj.engine.replay;
 
 import io.polarj.engine.background.Workers;
+import io.polarj.engine.buffer.PendingRedo;
 import io.polarj.engine.buffer.Tablespace;
 import io.polarj.engine.buffer.Tablespaces;
 import io.polarj.engine.page.PageBytes;
@@ -59,15 +60,13 @@ public final class PageReplayer implements Replayer {
       }
       // The FILE_DROP of a missing file can be in a later batch. The caller checks that.
       Set<Integer> present =
-          batch.pages.keySet().stream()
-              .map(PageId::space)
-              .distinct()
-              .filter(spaces::exists)
-              .collect(Collectors.toSet());
+          batch.changed.stream().filter(spaces::exists).collect(Collectors.toSet());
       List<List<Long>> runs =
-          batch.pages.keySet().stream()
+          batch
+              .pages
+              .pageIds()
               .filter(pageId -> present.contains(PageId.space(pageId)))
-              .sorted()
+              .boxed()
               .gather(Gatherers.windowFixed(PAGES_PER_TASK))
               .toList();
       try (Workers workers = new Workers("standby", WORKERS)) {
@@ -111,7 +110,7 @@ public final class PageReplayer implements Replayer {
         if (cancelled) {
           throw new InterruptedIOException("redo replay was cancelled");
         }
-        replay(spaces.of(PageId.space(pageId)), pageId, batch.pages.get(pageId), page);
+        replay(spaces.of(PageId.space(pageId)), pageId, batch.pages, page);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
@@ -119,6 +118,7 @@ public final class PageReplayer implements Replayer {
   }
 
   private static void read(Tablespace space, long pageId, MemorySegment page) throws IOException {
+    page.fill((byte) 0); // The file may end before it.
     space.file().read(BaseCopy.offset(pageId), page);
     String defect = PageBytes.defect(page, pageId);
     if (defect != null) {
@@ -126,14 +126,9 @@ public final class PageReplayer implements Replayer {
     }
   }
 
-  private static void replay(
-      Tablespace space, long pageId, RedoBatch.PageRedo redo, MemorySegment page)
+  private static void replay(Tablespace space, long pageId, PendingRedo redo, MemorySegment page)
       throws IOException {
-    page.fill((byte) 0);
-    if (!redo.initializes()) {
-      read(space, pageId, page);
-    }
-    if (redo.applyTo(page)) {
+    if (redo.replay(pageId, page, () -> read(space, pageId, page))) {
       PageBytes.seal(page);
       space.ensurePages(PageId.pageNo(pageId) + 1);
       space.file().write(BaseCopy.offset(pageId), page);

@@ -32,7 +32,7 @@ public final class StandbyRedo implements AutoCloseable {
 
   private static final long MAX_BATCH_AGE_NANOS = 10_000_000_000L;
 
-  /** A batch is held on the heap. */
+  /** A batch is held in memory. */
   private static final long MAX_BATCH_BYTES = 32L << 20;
 
   private final FileSystem fileSystem;
@@ -197,8 +197,8 @@ public final class StandbyRedo implements AutoCloseable {
     long limit = replayLimit();
     boolean complete = true;
     if (limit > replayedLsn) {
-      try (RedoCursor reader = store.read(replayedLsn)) {
-        RedoBatch batch = new RedoBatch();
+      try (RedoCursor reader = store.read(replayedLsn);
+          RedoBatch batch = new RedoBatch()) {
         complete = DurableRedo.read(reader, limit, batchBytes, batch::add);
         requireFiles(batch, reader.lsn());
         replayer.apply(batch, reader.lsn());
@@ -230,11 +230,7 @@ public final class StandbyRedo implements AutoCloseable {
           reader,
           received().endLsn(),
           Long.MAX_VALUE,
-          group -> {
-            RedoBatch later = new RedoBatch();
-            later.add(group);
-            missing.removeAll(later.dropped);
-          });
+          group -> missing.removeAll(RedoBatch.droppedBy(group)));
     }
     if (!missing.isEmpty()) {
       throw new EngineException.Corruption(
