@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param views the snapshot of the trees and runs. A second one means that a catch-up to it has
  *     begun, and must be repeated.
- * @param rows the rows that the trees and runs have in the first snapshot
+ * @param rows for each target, the rows that the trees and runs have in the first snapshot
  * @param runFile the tablespace of the runs, or 0 once all are merged
  * @param stages the finished parts of the scan
  * @param mergedTrees the number of complete trees
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public record BuildState(
     List<ReadView> views,
-    long rows,
+    List<Long> rows,
     int runFile,
     List<Stage> stages,
     int mergedTrees,
@@ -48,7 +48,9 @@ public record BuildState(
       out.putLong(view.lsn()).putLong(view.nextId()).putInt(view.activeIds().length);
       LongStream.of(view.activeIds()).forEach(out::putLong);
     }
-    out.putLong(rows).putInt(runFile).putInt(stages.size());
+    out.putInt(rows.size());
+    rows.forEach(out::putLong);
+    out.putInt(runFile).putInt(stages.size());
     for (Stage stage : stages) {
       putKey(out, stage.lastKey);
       out.putInt(stage.runRoots.size());
@@ -73,7 +75,7 @@ public record BuildState(
       }
       return new BuildState(
           Stream.generate(() -> view(in)).limit(in.getCount(Long.BYTES)).toList(),
-          in.getLong(),
+          Stream.generate(in::getLong).limit(in.getCount(Long.BYTES)).toList(),
           in.getInt(),
           Stream.generate(() -> stage(in)).limit(in.getCount(Integer.BYTES)).toList(),
           in.getInt(),

@@ -1,13 +1,10 @@
 package io.polarj.engine.alter;
 
-import io.polarj.engine.api.EncodedKey;
-import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
-import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.table.BuildTarget;
-import io.polarj.engine.table.EngineTable;
 import io.polarj.engine.table.IndexTree;
+import io.polarj.engine.table.TableGroup;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.ReadView;
 import io.polarj.engine.trx.RowLog;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -66,7 +64,6 @@ public final class OnlineBuild implements AutoCloseable {
   }
 
   private final BuildTarget target;
-  private final EngineTable source;
   private final List<TreeLoader> loaders;
   private final Context context;
   private final RowLog rowLog;
@@ -85,20 +82,27 @@ public final class OnlineBuild implements AutoCloseable {
   /** Whether a catch-up is repeated, and may find some of its changes made. */
   private boolean repeating;
 
-  private long rows;
+  /** By target. */
+  private final long[] rows;
+
   private long builtLsn;
 
   public OnlineBuild(BuildTarget target, Context context, Optional<BuildCheckpoint> checkpoint) {
     this.target = target;
-    this.source = target.source();
-    this.loaders = target.trees().stream().map(TreeLoader::new).toList();
+    this.loaders =
+        IntStream.range(0, target.trees(0).size())
+            .mapToObj(tree -> new TreeLoader(target, tree))
+            .toList();
     this.context = context;
     this.rowLog = new RowLog(context.transactions);
     this.progress = context.progress;
-    int firstSorted = target.copies() ? 1 : 0;
+    int firstSorted = target.appendsRows() ? 1 : 0;
     runs = checkpoint.map(it -> new StoredRuns(it, firstSorted, loaders.size())).orElse(null);
     inherited = checkpoint.flatMap(BuildCheckpoint::inherited);
-    rows = inherited.map(BuildState::rows).orElse(0L);
+    rows =
+        inherited
+            .map(state -> state.rows().stream().mapToLong(Long::longValue).toArray())
+            .orElse(new long[target.targets().size()]);
     recordsSeen = rowLog.endedRecords();
     reader = inherited.map(it -> readerAt(it.views().getFirst())).orElseGet(context.snapshots);
     builtLsn = reader.snapshot();
@@ -106,6 +110,10 @@ public final class OnlineBuild implements AutoCloseable {
 
   private EngineTransaction readerAt(ReadView view) {
     return context.transactions.readerAt(view.lsn());
+  }
+
+  private long totalRows() {
+    return Arrays.stream(rows).sum();
   }
 
   private boolean isStaged() {
@@ -129,7 +137,7 @@ public final class OnlineBuild implements AutoCloseable {
         catchUp(space);
       }
       while (runs.mergingTree() < loaders.size()) {
-        mergeStage(Math.max(rows / MAX_STAGES, space.stageBytes() / RECORD_BYTES), threads);
+        mergeStage(Math.max(totalRows() / MAX_STAGES, space.stageBytes() / RECORD_BYTES), threads);
         catchUp(space);
       }
       if (inherited.isPresent()) {
@@ -142,11 +150,13 @@ public final class OnlineBuild implements AutoCloseable {
   private boolean scanStage(SortSpace space, BuildThreads threads) {
     try (SortedRecords unordered = new SortedRecords(loaders.size(), space, threads, progress)) {
       byte[] lastKey =
-          scan(new SourceScan(target, loaders.getFirst(), unordered, threads, progress), space);
+          scan(
+              new SourceScan(target, loaders.getFirst(), unordered, threads, progress, rows),
+              space);
       if (lastKey != null || isStaged()) {
         loaders.getFirst().flush();
         progress.begin("sorting", unordered.count());
-        runs.addStage(lastKey, unordered);
+        runs.addStage(lastKey, unordered, this::failAsDuplicate);
         return true;
       }
       progress.begin("building indexes", unordered.count());
@@ -160,15 +170,16 @@ public final class OnlineBuild implements AutoCloseable {
 
   /** Returns the last key that it has read, or null at the end of the table. */
   private byte[] scan(SourceScan scan, SortSpace space) {
-    progress.resume("reading rows", source.rowCountEstimate(), rows);
-    if (isStaged() && target.copies()) {
+    long estimate = target.sourceRowEstimate();
+    progress.resume("reading rows", estimate, totalRows());
+    if (isStaged() && target.appendsRows()) {
       scan.skipAppendsUpTo(loaders.getFirst().continueAtEnd());
     }
-    long minRows = runs == null ? Long.MAX_VALUE : source.rowCountEstimate() / MAX_STAGES;
+    long minRows = runs == null ? Long.MAX_VALUE : estimate / MAX_STAGES;
     reader.beginParallelReads();
-    try (RowCursor cursor = target.scan(reader, isStaged() ? runs.scannedKey() : null)) {
-      byte[] lastKey = scan.run(cursor, minRows, space.stageBytes());
-      rows += scan.rows();
+    try {
+      byte[] lastKey =
+          scan.run(reader, isStaged() ? runs.scannedKey() : null, minRows, space.stageBytes());
       target.countRows(rows);
       return lastKey;
     } finally {
@@ -178,7 +189,9 @@ public final class OnlineBuild implements AutoCloseable {
 
   private void mergeStage(long maxRecords, BuildThreads threads) {
     int tree = runs.mergingTree();
-    progress.resume("building indexes", rows * loaders.size(), rows * tree + runs.mergedRecords());
+    long total = totalRows();
+    progress.resume(
+        "building indexes", total * loaders.size(), total * tree + runs.mergedRecords());
     TreeLoader loader = loaders.get(tree);
     runs.mergedUpTo(loader.continueAtEnd()); // An interrupted stage has appended more.
     boolean complete =
@@ -201,8 +214,12 @@ public final class OnlineBuild implements AutoCloseable {
   private void insert(int tree, byte[] key, byte[] value) {
     TreeLoader loader = loaders.get(tree);
     if (!(repeating && loader.contains(key)) && !loader.insert(key, value)) {
-      throw target.duplicate(reader, target.trees().get(tree), key, value);
+      failAsDuplicate(tree, key, value);
     }
+  }
+
+  private void failAsDuplicate(int tree, byte[] key, byte[] value) {
+    throw target.duplicate(reader, tree, key, value);
   }
 
   /**
@@ -277,9 +294,9 @@ public final class OnlineBuild implements AutoCloseable {
         olderSnapshot,
         reader.snapshot(),
         change -> {
-          if (change.tableId() == source.def().id()
-              && (!isStaged() || runs.hasScanned(change.key()))) {
-            keys.add(change.key(), NO_VALUE);
+          byte[] key = target.sourceKey(change.tableId(), change.key());
+          if (key != null && (!isStaged() || runs.hasScanned(key))) {
+            keys.add(key, NO_VALUE);
           }
           progress.step();
         });
@@ -287,11 +304,8 @@ public final class OnlineBuild implements AutoCloseable {
 
   /** Removes the records that a row has lost, and adds or collects those that it has gained. */
   private void compare(byte[] key, EngineTransaction older, SortedRecords added) {
-    Row oldRow = source.get(older, new EncodedKey(key), ReadMode.SNAPSHOT);
-    Row newRow = source.get(reader, new EncodedKey(key), ReadMode.SNAPSHOT);
-    rows += (newRow == null ? 0 : 1) - (oldRow == null ? 0 : 1);
-    List<TreeRecord> before = records(oldRow);
-    List<TreeRecord> after = records(newRow);
+    List<TreeRecord> before = records(target.sourceRow(older, key), -1);
+    List<TreeRecord> after = records(target.sourceRow(reader, key), 1);
     for (TreeRecord record : before) {
       if (Collections.binarySearch(after, record) < 0) {
         remove(record, runOf(key, record));
@@ -302,8 +316,8 @@ public final class OnlineBuild implements AutoCloseable {
         BTree run = runOf(key, record);
         if (run == null) {
           added.collect(sink -> sink.accept(record.tree, record.key, record.value));
-        } else {
-          run.put(record.key, record.value); // The merge detects duplicates.
+        } else if (!run.insert(record.key, record.value) && !repeating) {
+          failAsDuplicate(record.tree, record.key, record.value); // The merge detects the others.
         }
       }
     }
@@ -315,17 +329,21 @@ public final class OnlineBuild implements AutoCloseable {
   }
 
   private void remove(TreeRecord record, BTree run) {
-    IndexTree index = target.trees().get(record.tree);
-    if (!(run == null ? index.tree() : run).remove(record.key) && !repeating) {
+    TableGroup targets = target.targets();
+    IndexTree index = target.trees(targets.position(record.key)).get(record.tree);
+    byte[] ownKey = targets.ownKey(record.key);
+    if (!(run == null ? index.tree().remove(ownKey) : run.remove(record.key)) && !repeating) {
       throw new IllegalStateException(
-          "index " + index.def().name() + " lacks the key " + index.describeKey(record.key));
+          "index " + index.def().name() + " lacks the key " + index.describeKey(ownKey));
     }
   }
 
-  private List<TreeRecord> records(Row row) {
+  /** The records of a row, which may be null. Its target's count changes by {@code weight}. */
+  private List<TreeRecord> records(Row row, int weight) {
     List<TreeRecord> records = new ArrayList<>();
     if (row != null) {
       target.records(row, (tree, key, value) -> records.add(new TreeRecord(tree, key, value)));
+      rows[target.copies() ? target.targets().position(records.getFirst().key) : 0] += weight;
     }
     return records;
   }

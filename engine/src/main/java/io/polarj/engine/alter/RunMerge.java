@@ -1,12 +1,12 @@
 package io.polarj.engine.alter;
 
+import io.polarj.engine.btree.BTree;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map.Entry;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class RunMerge {
-  private static final Comparator<Entry<byte[], byte[]>> BY_KEY =
-      Entry.comparingByKey(Arrays::compareUnsigned);
+  /** A record. With a {@code tree}, {@code start} is only a part of the value stored there. */
+  record Entry(byte[] key, byte[] start, @Nullable BTree tree) {
+    byte[] value() {
+      return tree == null ? start : tree.get(key);
+    }
+  }
+
+  private static final Comparator<Entry> BY_KEY = (a, b) -> Arrays.compareUnsigned(a.key, b.key);
 
   /** How much of each run is merged at a time. */
   private static final int BUFFER_BYTES = 256 << 10;
@@ -32,10 +38,7 @@ final class RunMerge {
   private final BuildProgress progress;
 
   /** A worker opens each run, which may take long. */
-  RunMerge(
-      List<Supplier<Iterator<Entry<byte[], byte[]>>>> sorted,
-      BuildThreads threads,
-      BuildProgress progress) {
+  RunMerge(List<Supplier<Iterator<Entry>>> sorted, BuildThreads threads, BuildProgress progress) {
     this.runs = sorted.stream().map(Run::new).toList();
     this.threads = threads;
     this.progress = progress;
@@ -46,10 +49,10 @@ final class RunMerge {
    * before their end, after at least {@code maxRecords}.
    */
   boolean drain(long maxRecords, BiConsumer<byte[], byte[]> sink) {
-    List<Entry<byte[], byte[]>> merged = List.of();
+    List<Entry> merged = List.of();
     long passed = 0;
     do {
-      List<Entry<byte[], byte[]>> ready = merged;
+      List<Entry> ready = merged;
       threads.forEach(runs, Run::fill, () -> pass(ready, sink));
       passed += ready.size();
       merged = takeLowest();
@@ -57,44 +60,44 @@ final class RunMerge {
     return merged.isEmpty();
   }
 
-  private void pass(List<Entry<byte[], byte[]>> records, BiConsumer<byte[], byte[]> sink) {
-    for (Entry<byte[], byte[]> record : records) {
-      sink.accept(record.getKey(), record.getValue());
+  private void pass(List<Entry> records, BiConsumer<byte[], byte[]> sink) {
+    for (Entry record : records) {
+      sink.accept(record.key, record.value());
       progress.step();
     }
   }
 
   /** Merges the buffered records that precede all unread ones. */
-  private List<Entry<byte[], byte[]>> takeLowest() {
-    Entry<byte[], byte[]> limit =
+  private List<Entry> takeLowest() {
+    Entry limit =
         runs.stream()
             .filter(run -> !run.ended)
             .map(run -> run.buffer.getLast())
             .min(BY_KEY)
             .orElse(null);
-    List<Entry<byte[], byte[]>> longest =
+    List<Entry> longest =
         runs.stream()
             .map(run -> run.buffer.subList(0, countUpTo(run.buffer, limit)))
             .max(Comparator.comparingInt(List::size))
             .orElse(List.of());
     int parts = Math.min(threads.count(), runs.size());
-    List<Entry<byte[], byte[]>> bounds = new ArrayList<>();
+    List<Entry> bounds = new ArrayList<>();
     for (int i = 1; i < parts && !longest.isEmpty(); i++) {
       bounds.add(longest.get(i * longest.size() / parts));
     }
-    List<List<Entry<byte[], byte[]>>> ranges = new ArrayList<>();
+    List<List<Entry>> ranges = new ArrayList<>();
     bounds.forEach(bound -> ranges.add(takeUpTo(bound)));
     ranges.add(takeUpTo(limit));
     threads.forEach(ranges, range -> range.sort(BY_KEY));
-    List<Entry<byte[], byte[]>> merged = new ArrayList<>();
+    List<Entry> merged = new ArrayList<>();
     ranges.forEach(merged::addAll);
     return merged;
   }
 
-  private List<Entry<byte[], byte[]>> takeUpTo(@Nullable Entry<byte[], byte[]> limit) {
-    List<Entry<byte[], byte[]>> taken = new ArrayList<>();
+  private List<Entry> takeUpTo(@Nullable Entry limit) {
+    List<Entry> taken = new ArrayList<>();
     for (Run run : runs) {
-      List<Entry<byte[], byte[]>> lowest = run.buffer.subList(0, countUpTo(run.buffer, limit));
+      List<Entry> lowest = run.buffer.subList(0, countUpTo(run.buffer, limit));
       taken.addAll(lowest);
       lowest.clear();
     }
@@ -102,20 +105,19 @@ final class RunMerge {
   }
 
   /** A null limit is above all keys. */
-  private static int countUpTo(
-      List<Entry<byte[], byte[]>> sorted, @Nullable Entry<byte[], byte[]> limit) {
+  private static int countUpTo(List<Entry> sorted, @Nullable Entry limit) {
     return limit == null
         ? sorted.size()
         : ~Collections.binarySearch(sorted, limit, (a, b) -> BY_KEY.compare(a, b) <= 0 ? -1 : 1);
   }
 
   private static final class Run {
-    final Supplier<Iterator<Entry<byte[], byte[]>>> source;
-    final List<Entry<byte[], byte[]>> buffer = new ArrayList<>();
-    @Nullable Iterator<Entry<byte[], byte[]>> unread;
+    final Supplier<Iterator<Entry>> source;
+    final List<Entry> buffer = new ArrayList<>();
+    @Nullable Iterator<Entry> unread;
     boolean ended;
 
-    Run(Supplier<Iterator<Entry<byte[], byte[]>>> source) {
+    Run(Supplier<Iterator<Entry>> source) {
       this.source = source;
     }
 
@@ -131,8 +133,8 @@ final class RunMerge {
       ended = !unread.hasNext();
     }
 
-    private static long size(Entry<byte[], byte[]> record) {
-      return (long) RECORD_OVERHEAD_BYTES + record.getKey().length + record.getValue().length;
+    private static long size(Entry record) {
+      return (long) RECORD_OVERHEAD_BYTES + record.key.length + record.start.length;
     }
   }
 }

@@ -5,7 +5,6 @@ import io.polarj.platform.spill.ExternalSorter;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -70,7 +69,7 @@ final class SortedRecords implements AutoCloseable {
     sorters.forEach(ExternalSorter::close);
   }
 
-  private static Supplier<Iterator<Map.Entry<byte[], byte[]>>> sorted(ExternalSorter sorter) {
+  private static Supplier<Iterator<RunMerge.Entry>> sorted(ExternalSorter sorter) {
     return () -> {
       Iterator<ExternalSorter.Entry> entries = sorter.sorted();
       return new Iterator<>() {
@@ -80,9 +79,9 @@ final class SortedRecords implements AutoCloseable {
         }
 
         @Override
-        public Map.Entry<byte[], byte[]> next() {
+        public RunMerge.Entry next() {
           ExternalSorter.Entry entry = entries.next();
-          return Map.entry(entry.key(), entry.value());
+          return new RunMerge.Entry(entry.key(), entry.value(), null);
         }
       };
     };

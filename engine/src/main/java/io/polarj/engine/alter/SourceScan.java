@@ -3,6 +3,8 @@ package io.polarj.engine.alter;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
 import io.polarj.engine.table.BuildTarget;
+import io.polarj.engine.table.TableGroup;
+import io.polarj.engine.trx.EngineTransaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +32,7 @@ final class SourceScan {
   private final SortedRecords unordered;
   private final BuildThreads threads;
   private final BuildProgress progress;
+  private final long[] targetRows;
   private final boolean appendsRows;
   private final List<Part> parts = new ArrayList<>();
   private final List<Encoded> unappended = new ArrayList<>();
@@ -38,21 +41,30 @@ final class SourceScan {
   private long bytes;
   private byte @Nullable [] lastKey;
 
+  /** The position of the source that is being divided into parts. */
+  private int source;
+
+  /** What is left of that source, once it has been opened. */
+  private @Nullable RowCursor undivided;
+
   /** An interrupted attempt has appended the rows up to this key of the copy. */
   private byte @Nullable [] alreadyAppended;
 
+  /** It adds the rows of each target to {@code targetRows}. */
   SourceScan(
       BuildTarget target,
       TreeLoader firstTree,
       SortedRecords unordered,
       BuildThreads threads,
-      BuildProgress progress) {
+      BuildProgress progress,
+      long[] targetRows) {
     this.target = target;
     this.firstTree = firstTree;
     this.unordered = unordered;
     this.threads = threads;
     this.progress = progress;
-    appendsRows = target.followsSourceOrder(0);
+    this.targetRows = targetRows;
+    appendsRows = target.appendsRows();
   }
 
   /** For a scan that continues a copy. */
@@ -61,33 +73,48 @@ final class SourceScan {
   }
 
   /**
-   * Stops early once it has read so many rows and bytes, and returns the source key of its last
-   * row. Returns null at the end of the scan.
+   * Reads the rows above a source key, or all if that is null. Stops early once it has read so many
+   * rows and bytes, and returns the source key of its last row. Returns null at the end.
    */
-  byte @Nullable [] run(RowCursor scan, long minRows, long minBytes) {
+  byte @Nullable [] run(
+      EngineTransaction reader, byte @Nullable [] aboveKey, long minRows, long minBytes) {
     int maxWidth = threads.count() * (target.copies() ? 1 : 4);
-    boolean more = true;
+    TableGroup sources = target.sources();
     try {
+      if (aboveKey != null) {
+        source = sources.position(aboveKey);
+        undivided = target.scan(reader, source, sources.ownKey(aboveKey));
+      }
       for (int width = 1; ; width = longRows ? 1 : Math.min(2 * width, maxWidth)) {
         boolean enough = rows >= minRows && bytes >= minBytes && alreadyAppended == null;
-        while (more && !enough && parts.size() < width) {
-          Supplier<RowCursor> part = scan.splitOff();
-          more = part != null;
-          parts.add(new Part(part == null ? scan : part.get()));
+        while (source < sources.size() && !enough && parts.size() < width) {
+          parts.add(nextPart(reader));
         }
         if (parts.isEmpty()) {
           appendRows();
-          return more ? lastKey : null;
+          return source < sources.size() ? lastKey : null;
         }
         wave(List.copyOf(parts.subList(0, Math.min(width, parts.size()))));
       }
     } finally {
       parts.forEach(part -> part.cursor.close());
+      if (undivided != null) {
+        undivided.close();
+      }
     }
   }
 
-  long rows() {
-    return rows;
+  private Part nextPart(EngineTransaction reader) {
+    if (undivided == null) {
+      undivided = target.scan(reader, source, null);
+    }
+    Supplier<RowCursor> part = undivided.splitOff();
+    if (part != null) {
+      return new Part(source, part.get());
+    }
+    Part last = new Part(source++, undivided);
+    undivided = null;
+    return last;
   }
 
   private void wave(List<Part> wave) {
@@ -105,6 +132,7 @@ final class SourceScan {
     }
     for (Part part : wave.subList(0, finished)) {
       rows += part.count;
+      targetRows[0] += target.copies() ? 0 : part.count;
       bytes += part.readBytes;
       lastKey = part.lastKey != null ? part.lastKey : lastKey;
       parts.removeFirst().cursor.close();
@@ -127,6 +155,7 @@ final class SourceScan {
 
   /** A key range of the scan. One thread at a time works on it. */
   private final class Part {
+    final int source;
     final RowCursor cursor;
     final List<BuildTarget.Values> buffer = new ArrayList<>();
     final List<Encoded> clustered = new ArrayList<>();
@@ -136,7 +165,8 @@ final class SourceScan {
     byte @Nullable [] lastKey;
     boolean finished;
 
-    Part(RowCursor cursor) {
+    Part(int source, RowCursor cursor) {
+      this.source = source;
       this.cursor = cursor;
     }
 
@@ -164,14 +194,16 @@ final class SourceScan {
       }
       count++;
       readBytes += row.heapBytes();
-      lastKey = target.sourceKey(row);
+      lastKey = target.sourceKey(source, row);
       progress.step();
     }
 
     void convert() {
       buffer.replaceAll(values -> {
         progress.check();
-        return target.convert(values);
+        BuildTarget.Values converted = target.convert(values);
+        targetRows[converted.target()]++;
+        return converted;
       });
     }
 

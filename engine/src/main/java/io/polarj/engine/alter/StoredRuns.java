@@ -4,13 +4,14 @@ import io.polarj.engine.alter.BuildState.Stage;
 import io.polarj.engine.btree.BTree;
 import io.polarj.engine.btree.IndexCursor;
 import io.polarj.engine.btree.IndexLoader;
+import io.polarj.engine.codec.KeyBounds;
+import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.trx.ReadView;
 import io.polarj.platform.Invariant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class StoredRuns {
+  private static final int LONG_VALUE_BYTES = 64 << 10;
+
   private final BuildCheckpoint checkpoint;
   private final int trees;
   private final List<Stage> stages = new ArrayList<>();
@@ -48,10 +51,16 @@ final class StoredRuns {
         });
   }
 
-  void save(List<ReadView> views, long rows) {
+  void save(List<ReadView> views, long[] rows) {
     checkpoint.save(
         new BuildState(
-            views, rows, file, List.copyOf(stages), mergedTrees, mergedKey, mergedRecords));
+            views,
+            Arrays.stream(rows).boxed().toList(),
+            file,
+            List.copyOf(stages),
+            mergedTrees,
+            mergedKey,
+            mergedRecords));
   }
 
   boolean isEmpty() {
@@ -75,24 +84,37 @@ final class StoredRuns {
     return last == null || Arrays.compareUnsigned(key, last) <= 0;
   }
 
-  /** Stores the records of the rows up to that source key, or to the end if it is null. */
-  void addStage(byte @Nullable [] lastKey, SortedRecords records) {
+  /**
+   * Stores the records of the rows up to that source key, or to the end if it is null. A record
+   * that repeats a key goes to {@code duplicates}.
+   */
+  void addStage(byte @Nullable [] lastKey, SortedRecords records, BuildTarget.Sink duplicates) {
     List<Integer> roots = new ArrayList<>();
     for (int tree = 0; tree < trees; tree++) {
       Invariant.check(
           tree >= mergedTrees || records.count(tree) == 0, "D5", "a copy has changed a key");
-      roots.add(tree < mergedTrees ? 0 : store(tree, records));
+      roots.add(tree < mergedTrees ? 0 : store(tree, records, duplicates));
     }
     stages.add(new Stage(lastKey, roots));
   }
 
-  private int store(int tree, SortedRecords records) {
+  private int store(int tree, SortedRecords records, BuildTarget.Sink duplicates) {
     if (file == 0) {
       file = checkpoint.createRunFile();
     }
     int root = checkpoint.createRun(file);
     IndexLoader loader = checkpoint.run(file, root).loader();
-    records.drain(tree, (_, key, value) -> loader.append(key, value));
+    byte[][] previous = new byte[1][];
+    records.drain(
+        tree,
+        (_, key, value) -> {
+          if (Arrays.equals(key, previous[0])) {
+            duplicates.accept(tree, key, value);
+          } else {
+            loader.append(key, value);
+          }
+          previous[0] = key;
+        });
     loader.flush();
     return root;
   }
@@ -138,18 +160,22 @@ final class StoredRuns {
   }
 
   /** The records of each run that the tree lacks. */
-  List<Supplier<Iterator<Map.Entry<byte[], byte[]>>>> unmerged() {
+  List<Supplier<Iterator<RunMerge.Entry>>> unmerged() {
     byte[] from = mergedKey == null ? null : Arrays.copyOf(mergedKey, mergedKey.length + 1);
     return stages.stream()
         .map(stage -> checkpoint.run(file, stage.runRoots().get(mergedTrees)))
-        .<Supplier<Iterator<Map.Entry<byte[], byte[]>>>>map(
-            run -> () -> records(run.ascending(from, null)))
+        .<Supplier<Iterator<RunMerge.Entry>>>map(run -> () -> records(run, from))
         .toList();
   }
 
-  private static Iterator<Map.Entry<byte[], byte[]>> records(IndexCursor cursor) {
+  /** The merge holds records of all runs at once, so long values stay in their trees. */
+  private static Iterator<RunMerge.Entry> records(BTree run, byte @Nullable [] from) {
+    IndexCursor cursor = run.scanPrefixes(new KeyBounds(from, null), false, LONG_VALUE_BYTES);
     return Stream.iterate(cursor, IndexCursor::next, UnaryOperator.identity())
-        .map(at -> Map.entry(at.key(), at.value()))
+        .map(at -> {
+          byte[] start = at.value();
+          return new RunMerge.Entry(at.key(), start, start.length < LONG_VALUE_BYTES ? null : run);
+        })
         .iterator();
   }
 }

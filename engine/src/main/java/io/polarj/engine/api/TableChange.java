@@ -88,8 +88,8 @@ public record TableChange(
 
     /**
      * All that the results depend on, besides the row and the two definitions. An interrupted copy
-     * continues only with equal inputs. Empty if they are unknown, or if a row's primary key may
-     * change.
+     * continues only with equal inputs. Empty if they are unknown, if a row's primary key may
+     * change, or if the conversion may give a row other values the next time.
      */
     @Internal
     default Optional<String> inputs() {

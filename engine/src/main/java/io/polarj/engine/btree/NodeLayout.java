@@ -36,7 +36,8 @@ final class NodeLayout {
   static final int CAPACITY = PAGE_BYTES - BODY;
 
   /** The maximum lengths of a key and of a value that is stored in the leaf. */
-  static final int MAX_KEY = 3072;
+  /** The longest key of an index, and the position that a build puts before it in its runs. */
+  static final int MAX_KEY = 3072 + Character.BYTES;
 
   static final int MAX_INLINE = 4000;
 

@@ -34,10 +34,16 @@ public record BuildRows(BTree tree) {
    * @param request see {@link #request}
    * @param target the copy, or the source with its new indexes
    * @param newIndexIds the trees that the build has added to the source's own file
+   * @param newLeaves the partitions into which the build moves rows
    * @param state the encoded progress
    */
   public record Row(
-      long sourceId, String request, StoredTable target, List<Long> newIndexIds, byte[] state) {}
+      long sourceId,
+      String request,
+      StoredTable target,
+      List<Long> newIndexIds,
+      List<StoredTable> newLeaves,
+      byte[] state) {}
 
   /** Equal for two attempts only if they make the same change to the same table. */
   public static String request(StoredTable source, TableDef wanted, String conversion) {
@@ -58,6 +64,8 @@ public record BuildRows(BTree tree) {
     out.putString(row.request).putBytes(TableCodec.encode(row.target));
     out.putInt(row.newIndexIds.size());
     row.newIndexIds.forEach(out::putLong);
+    out.putInt(row.newLeaves.size());
+    row.newLeaves.forEach(leaf -> out.putBytes(TableCodec.encode(leaf)));
     tree.put(key(row.sourceId), out.putBytes(row.state).toByteArray());
   }
 
@@ -82,6 +90,10 @@ public record BuildRows(BTree tree) {
           in.getString(),
           TableCodec.decode(in.getBytes()),
           Stream.generate(in::getLong).limit(in.getCount(Long.BYTES)).toList(),
+          Stream.generate(in::getBytes)
+              .limit(in.getCount(Integer.BYTES))
+              .map(TableCodec::decode)
+              .toList(),
           in.getBytes());
     } catch (MalformedMessageException e) {
       throw new EngineException.Corruption(

@@ -62,7 +62,8 @@ final class BuildCheckpoints {
     rows = new BuildRows(dictionary.tree());
     for (BuildRows.Row row : rows.all()) {
       Checkpoint found =
-          new Checkpoint(row.sourceId(), row.request(), row.target(), row.newIndexIds());
+          new Checkpoint(
+              row.sourceId(), row.request(), row.target(), row.newIndexIds(), row.newLeaves());
       BuildState state = BuildState.decode(row.state());
       found.keep(state);
       state.views().forEach(transactions::learnSnapshot);
@@ -98,8 +99,13 @@ final class BuildCheckpoints {
   }
 
   /** It stores nothing until its build saves a state. */
-  Checkpoint create(long sourceId, String request, StoredTable target, List<Long> newIndexIds) {
-    return new Checkpoint(sourceId, request, target, newIndexIds);
+  Checkpoint create(
+      long sourceId,
+      String request,
+      StoredTable target,
+      List<Long> newIndexIds,
+      List<StoredTable> newLeaves) {
+    return new Checkpoint(sourceId, request, target, newIndexIds, newLeaves);
   }
 
   /** Purge calls this. */
@@ -114,7 +120,6 @@ final class BuildCheckpoints {
   }
 
   private void discard(Checkpoint checkpoint) {
-    StoredTable target = checkpoint.target;
     LOG.info("discarding an interrupted build on {}", checkpoint);
     StoredTable source = catalog.stored(checkpoint.sourceId);
     SpaceReserve.use(() -> {
@@ -123,9 +128,9 @@ final class BuildCheckpoints {
       } else {
         kernel.spaces().traceList().during(source.spaceId(), () -> freeIndexes(checkpoint, source));
       }
-      if (checkpoint.copies()) {
-        tables.discard(target.id());
-        kernel.spaces().drop(target.spaceId());
+      for (StoredTable table : checkpoint.newTables().toList()) {
+        tables.discard(table.id());
+        kernel.spaces().drop(table.spaceId());
       }
     });
   }
@@ -144,16 +149,23 @@ final class BuildCheckpoints {
     private final String request;
     private final StoredTable target;
     private final List<Long> newIndexIds;
+    private final List<StoredTable> newLeaves;
     private @Nullable BuildState state;
     private List<EngineTransaction> snapshots = List.of();
     private int runFile;
     private long suspendedNanos;
 
-    private Checkpoint(long sourceId, String request, StoredTable target, List<Long> newIndexIds) {
+    private Checkpoint(
+        long sourceId,
+        String request,
+        StoredTable target,
+        List<Long> newIndexIds,
+        List<StoredTable> newLeaves) {
       this.sourceId = sourceId;
       this.request = request;
       this.target = target;
       this.newIndexIds = newIndexIds;
+      this.newLeaves = newLeaves;
     }
 
     StoredTable target() {
@@ -168,8 +180,18 @@ final class BuildCheckpoints {
       return target.id() != sourceId;
     }
 
+    List<StoredTable> newLeaves() {
+      return newLeaves;
+    }
+
+    private Stream<StoredTable> newTables() {
+      return Stream.concat(Stream.ofNullable(copies() ? target : null), newLeaves.stream());
+    }
+
     private List<Integer> spaceIds() {
-      return Stream.of(runFile, copies() ? target.spaceId() : 0).filter(id -> id != 0).toList();
+      return Stream.concat(Stream.of(runFile), newTables().map(StoredTable::spaceId))
+          .filter(id -> id != 0)
+          .toList();
     }
 
     @Override
@@ -179,7 +201,7 @@ final class BuildCheckpoints {
 
     @Override
     public void save(BuildState next) {
-      rows.put(new BuildRows.Row(sourceId, request, target, newIndexIds, next.encode()));
+      rows.put(new BuildRows.Row(sourceId, request, target, newIndexIds, newLeaves, next.encode()));
       keep(next);
     }
 

@@ -38,6 +38,9 @@ final class PreparedChange {
   private StoredTable result;
   private boolean servesOpenSnapshots;
 
+  /** Identifies the change among attempts. Empty if it cannot be continued. */
+  private String request = "";
+
   /** Null unless the build may work in stages. */
   private BuildCheckpoints.Checkpoint checkpoint;
 
@@ -91,22 +94,53 @@ final class PreparedChange {
 
   /** Creates the empty trees that the change needs, and returns the target that fills them. */
   Optional<BuildTarget> create(TableBuilds builds) {
-    TableDef given = TableDefinitions.withoutCounter(change.definition());
-    TableDefinitions.require(given);
+    TableDef given = wanted();
     if (!copies() && indexIds(given).stream().noneMatch(id -> id == 0)) {
       return createTrees(given, builds);
     }
-    Optional<String> inputs = conversionInputs().filter(_ -> builds.allowsStages(this));
-    String request = inputs.map(text -> BuildRows.request(old, given, text)).orElse("");
-    checkpoint = ddl.buildCheckpoints.claim(old.id(), request).orElse(null);
-    if (checkpoint != null) {
+    if (claimCheckpoint(given, builds)) {
       return Optional.of(continueTrees());
     }
     Optional<BuildTarget> target = createTrees(given, builds);
-    if (inputs.isPresent() && target.orElseThrow().allowsStages()) {
-      checkpoint = ddl.buildCheckpoints.create(old.id(), request, result, newIndexIds());
-    }
+    allowStages(target.orElseThrow(), List.of());
     return target;
+  }
+
+  /**
+   * Like {@link #create}, for a change that moves rows to other partitions. Returns the new leaves
+   * of an interrupted attempt, if this one continues it.
+   */
+  Optional<List<StoredTable>> createForMove(TableBuilds builds) {
+    TableDef given = wanted();
+    if (claimCheckpoint(given, builds)) {
+      continueTrees();
+      return Optional.of(checkpoint.newLeaves());
+    }
+    createTrees(given, builds);
+    return Optional.empty();
+  }
+
+  private TableDef wanted() {
+    TableDef given = TableDefinitions.withoutCounter(change.definition());
+    TableDefinitions.require(given);
+    return given;
+  }
+
+  private boolean claimCheckpoint(TableDef given, TableBuilds builds) {
+    request =
+        conversionInputs()
+            .filter(_ -> builds.allowsStages())
+            .map(text -> BuildRows.request(old, given, text))
+            .orElse("");
+    checkpoint = ddl.buildCheckpoints.claim(old.id(), request).orElse(null);
+    return checkpoint != null;
+  }
+
+  /** Gives a new build a checkpoint, if another attempt could continue it. */
+  void allowStages(BuildTarget target, List<StoredTable> newLeaves) {
+    if (checkpoint == null && !request.isEmpty() && target.allowsStages()) {
+      checkpoint = ddl.buildCheckpoints.create(old.id(), request, result, newIndexIds(), newLeaves);
+    }
   }
 
   /** Empty if another attempt could build other trees from the same rows. */
@@ -213,11 +247,11 @@ final class PreparedChange {
 
   /**
    * Releases whatever {@link #create} has created, even if it failed. If the statement may be sent
-   * again, a checkpoint keeps it instead.
+   * again, a checkpoint keeps it instead, and the result is false.
    */
-  void abandon(boolean mayBeRepeated) {
+  boolean abandon(boolean mayBeRepeated) {
     if (leftToCheckpoint || (mayBeRepeated && checkpoint != null && checkpoint.suspend())) {
-      return;
+      return false;
     }
     removeCheckpoint();
     newIndexes.forEach(this::free);
@@ -226,6 +260,7 @@ final class PreparedChange {
       tables.discard(result.id());
       kernel.spaces().drop(result.spaceId());
     }
+    return true;
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.polarj.engine.instance;
 
-import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.api.TableChange;
 import io.polarj.engine.dictionary.CatalogCache;
 import io.polarj.engine.dictionary.LeafFloors;
@@ -15,10 +14,11 @@ import io.polarj.engine.schema.Recycled;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TableStorage;
 import io.polarj.engine.space.SpaceReserve;
-import io.polarj.engine.table.EngineTable;
+import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.TableContents;
 import io.polarj.engine.table.TableRegistry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -135,17 +135,18 @@ final class PreparedTable {
       load(own, builds);
       return;
     }
-    // The table's own trees are empty or are filled by moveRows.
-    SpaceReserve.use(() -> own.create(builds));
-    changedLeaves.values().forEach(leaf -> load(leaf, builds));
-    if (!movesRows() && !droppedLeaves.isEmpty()) {
-      SpaceReserve.use(this::createLeaves); // TRUNCATE PARTITION frees space.
-      SpaceReserve.use(this::createBinEntry);
-    } else {
-      createLeaves();
-    }
     if (movesRows()) {
       moveRows(builds);
+      changedLeaves.values().forEach(leaf -> load(leaf, builds));
+      return;
+    }
+    SpaceReserve.use(() -> own.create(builds)); // The table's own trees stay empty.
+    changedLeaves.values().forEach(leaf -> load(leaf, builds));
+    if (droppedLeaves.isEmpty()) {
+      createLeaves();
+    } else {
+      SpaceReserve.use(this::createLeaves); // TRUNCATE PARTITION frees space.
+      SpaceReserve.use(this::createBinEntry);
     }
   }
 
@@ -158,18 +159,28 @@ final class PreparedTable {
     }
   }
 
-  private void createLeaves() {
+  /** The positions of the leaves that have no table yet. */
+  private List<Integer> newPositions() {
     List<Long> ids = Partitioning.tableIds(change.definition());
-    List<Integer> positions =
-        IntStream.range(0, ids.size()).filter(leaf -> ids.get(leaf) == 0).boxed().toList();
-    List<StoredTable> created =
-        ddl.createStorage(
-            positions.stream()
-                .map(leaf -> partitioning.leafDefinition(change.definition(), leaf))
-                .toList());
+    return IntStream.range(0, ids.size()).filter(leaf -> ids.get(leaf) == 0).boxed().toList();
+  }
+
+  private void createLeaves() {
+    List<TableDef> defs =
+        newPositions().stream()
+            .map(leaf -> partitioning.leafDefinition(change.definition(), leaf))
+            .toList();
+    // Version 0 makes the registry reopen the table with the definition that commits.
+    addLeaves(
+        ddl.createStorage(defs).stream()
+            .map(leaf -> withVersion(leaf, 0).withBuiltLsn(_ -> true, 0))
+            .toList());
+  }
+
+  private void addLeaves(List<StoredTable> created) {
+    List<Integer> positions = newPositions();
     for (int i = 0; i < created.size(); i++) {
-      // Version 0 makes the registry reopen the table with the definition that commits.
-      newLeaves.put(positions.get(i), withVersion(created.get(i), 0).withBuiltLsn(_ -> true, 0));
+      newLeaves.put(positions.get(i), created.get(i));
     }
   }
 
@@ -208,18 +219,32 @@ final class PreparedTable {
   }
 
   private void moveRows(TableBuilds builds) {
-    RowMover mover = builds.newMover(this::target, change.partitions().placement());
-    for (long id : Partitioning.of(old.def()) == null ? Set.of(old.id()) : droppedLeaves) {
-      builds.move(mover, contentsOf(catalog.stored(id)), conversion());
+    own.createForMove(builds).ifPresentOrElse(this::addLeaves, this::createLeaves);
+    List<StoredTable> leaves = List.copyOf(newLeaves.values());
+    Set<Long> sources = Partitioning.of(old.def()) == null ? Set.of(old.id()) : droppedLeaves;
+    if (sources.isEmpty()) {
+      return;
     }
+    List<Integer> positions = partitioning == null ? List.of(0) : newPositions();
+    BuildTarget target =
+        BuildTarget.move(
+            sources.stream().map(catalog::stored).map(tables::of).toList(),
+            (partitioning == null ? List.of(own.result()) : leaves)
+                .stream().map(tables::of).toList(),
+            conversion(),
+            row -> placeAmong(positions, row));
+    own.allowStages(target, leaves);
+    builds.load(own, target);
   }
 
-  private EngineTable target(int leaf) {
-    if (partitioning != null && !newLeaves.containsKey(leaf)) {
+  private int placeAmong(List<Integer> newPositions, Object[] row) {
+    int leaf = change.partitions().placement().applyAsInt(row);
+    int index = Collections.binarySearch(newPositions, leaf);
+    if (index < 0) {
       throw new IllegalArgumentException(
           "a row was placed in the kept leaf " + partitioning.nameOf(leaf));
     }
-    return tables.of(partitioning == null ? own.result() : newLeaves.get(leaf));
+    return index;
   }
 
   private TableContents contentsOf(StoredTable table) {
@@ -272,7 +297,10 @@ final class PreparedTable {
 
   /** Releases whatever {@link #load} has created, even if it failed. */
   void abandon(boolean mayBeRepeated) {
-    changes().forEach(change -> change.abandon(mayBeRepeated));
+    changedLeaves.values().forEach(leaf -> leaf.abandon(mayBeRepeated));
+    if (!own.abandon(mayBeRepeated)) {
+      return; // Its checkpoint has the new leaves.
+    }
     for (StoredTable table :
         Stream.concat(newLeaves.values().stream(), Stream.ofNullable(binEntry)).toList()) {
       tables.discard(table.id());

@@ -2,7 +2,6 @@ package io.polarj.engine.instance;
 
 import io.polarj.engine.alter.BuildProgress;
 import io.polarj.engine.alter.OnlineBuild;
-import io.polarj.engine.alter.RowMover;
 import io.polarj.engine.alter.SortSpace;
 import io.polarj.engine.alter.VectorTraining;
 import io.polarj.engine.api.IsolationLevel;
@@ -15,7 +14,6 @@ import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.table.BuildTarget;
 import io.polarj.engine.table.EngineTable;
-import io.polarj.engine.table.TableContents;
 import io.polarj.engine.trx.EngineTransaction;
 import io.polarj.engine.trx.Transactions;
 import io.polarj.platform.FormatLevel;
@@ -24,11 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
 
 /**
  * Runs the index builds and table copies of one DDL statement, and decides when writers must wait.
@@ -132,14 +127,9 @@ final class TableBuilds implements AutoCloseable {
     return trained[0];
   }
 
-  /**
-   * A quiet change must stay valid for older snapshots. A conversion that needs the writers blocked
-   * may give other values in another attempt.
-   */
-  boolean allowsStages(PreparedChange change) {
-    return quiet == null
-        && !statement.blocksWriters(change.oldName())
-        && kernel.formatLevel().atLeast(FormatLevel.V0_7);
+  /** A quiet change must stay valid for older snapshots. */
+  boolean allowsStages() {
+    return quiet == null && kernel.formatLevel().atLeast(FormatLevel.V0_7);
   }
 
   /** Fills the trees of a change from the rows committed so far. */
@@ -152,20 +142,12 @@ final class TableBuilds implements AutoCloseable {
     OnlineBuild build = new OnlineBuild(target, context, change.checkpoint());
     online.put(change, build);
     if (quiet != null) {
-      quiet.history().cover(build, target.source().data(), progress);
+      quiet.history().cover(build, target.sources().get(0).data(), progress);
     }
     run(build::load);
     if (statement.blocksWriters(change.oldName())) {
       complete(change);
     }
-  }
-
-  RowMover newMover(IntFunction<EngineTable> targets, ToIntFunction<Object[]> placement) {
-    return new RowMover(transactions, targets, placement);
-  }
-
-  void move(RowMover mover, TableContents source, UnaryOperator<Object[]> conversion) {
-    statement.runScan(() -> mover.move(source, conversion, progress));
   }
 
   private EngineTransaction openSnapshot() {

@@ -17,14 +17,20 @@ import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.trx.EngineTransaction;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * The trees that DDL fills, and the records that each row of the source table has in them. The
- * records carry transaction id 0, which every snapshot sees. Thread-safe, except for the conversion
- * of a copy.
+ * The trees that DDL fills, and the records that each source row has in them. Only a move of rows
+ * between partitions has several sources or targets, and all keys here are those of their {@link
+ * TableGroup}. The records carry transaction id 0, which every snapshot sees. Thread-safe, except
+ * for the conversion of a copy.
  */
 public final class BuildTarget {
   private static final byte[] ENTRY = Version.entry(0, 0);
@@ -35,67 +41,119 @@ public final class BuildTarget {
     void accept(int tree, byte[] key, byte[] value);
   }
 
-  /** A row of a copy, with its hidden key or 0. */
-  public record Values(Object[] columns, long rowId) {}
+  /** A row of a copy, with its hidden key or 0, and the position of its target. */
+  public record Values(Object[] columns, long rowId, int target) {}
 
+  private final TableGroup sources;
+  private final TableGroup targets;
   private final EngineTable source;
   private final EngineTable target;
-  private final List<IndexTree> trees;
+
+  /** By the target's position. */
+  private final List<List<IndexTree>> trees;
+
   private final UnaryOperator<Object[]> conversion;
+  private final ToIntFunction<Object[]> placement;
+  private final Map<Long, Integer> sourcePositions = new HashMap<>();
 
   private BuildTarget(
-      EngineTable source,
-      EngineTable target,
-      List<IndexTree> trees,
-      UnaryOperator<Object[]> conversion) {
-    this.source = source;
-    this.target = target;
-    this.trees = trees;
+      List<EngineTable> sources,
+      List<EngineTable> targets,
+      Function<TableData, List<IndexTree>> trees,
+      UnaryOperator<Object[]> conversion,
+      ToIntFunction<Object[]> placement) {
+    this.sources = new TableGroup(sources);
+    this.targets = new TableGroup(targets);
+    this.source = sources.getFirst();
+    this.target = targets.getFirst();
+    this.trees = targets.stream().map(EngineTable::data).map(trees).toList();
     this.conversion = conversion;
+    this.placement = placement;
+    sources.forEach(each -> sourcePositions.put(each.def().id(), sourcePositions.size()));
   }
 
   /** New indexes of a table, which is read through its new definition. */
   public static BuildTarget indexes(EngineTable table, List<Long> indexIds) {
-    return new BuildTarget(table, table, indexIds.stream().map(table.data()::index).toList(), null);
+    return new BuildTarget(
+        List.of(table),
+        List.of(table),
+        data -> indexIds.stream().map(data::index).toList(),
+        null,
+        _ -> 0);
   }
 
   /** All trees of an empty table, the clustered one first. */
   public static BuildTarget copy(
       EngineTable from, EngineTable to, UnaryOperator<Object[]> conversion) {
-    List<IndexTree> trees = new ArrayList<>(to.data().secondaries());
-    trees.addFirst(to.data().clustered());
-    return new BuildTarget(from, to, trees, conversion);
+    return move(List.of(from), List.of(to), conversion, _ -> 0);
   }
 
-  public EngineTable source() {
-    return source;
+  /** A copy in which {@code placement} gives each converted row's position in {@code to}. */
+  public static BuildTarget move(
+      List<EngineTable> from,
+      List<EngineTable> to,
+      UnaryOperator<Object[]> conversion,
+      ToIntFunction<Object[]> placement) {
+    return new BuildTarget(
+        from,
+        to,
+        data -> Stream.concat(Stream.of(data.clustered()), data.secondaries().stream()).toList(),
+        conversion,
+        placement);
   }
 
-  /** The index through which the source is read. */
-  public IndexDef sourceOrder() {
-    return OrderedConversion.orderOf(conversion, source.def());
+  public TableGroup sources() {
+    return sources;
   }
 
-  /** Reads the source's rows above a clustered key, or all if that is null. */
-  public RowCursor scan(EngineTransaction reader, byte[] aboveKey) {
-    return aboveKey == null
-        ? source.scan(reader, sourceOrder(), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)
-        : source.scanFrom(reader, Arrays.copyOf(aboveKey, aboveKey.length + 1));
+  public TableGroup targets() {
+    return targets;
   }
 
-  /** The clustered key of a row from such a scan. */
-  public byte[] sourceKey(Row row) {
-    return ((ClusteredRow) row).key();
+  public long sourceRowEstimate() {
+    return sources.tables().stream().mapToLong(EngineTable::rowCountEstimate).sum();
+  }
+
+  private IndexDef orderOf(EngineTable table) {
+    return OrderedConversion.orderOf(conversion, table.def());
+  }
+
+  /** Reads a source's rows above one of its clustered keys, or all if that is null. */
+  public RowCursor scan(EngineTransaction reader, int position, byte[] aboveOwnKey) {
+    EngineTable table = sources.get(position);
+    return aboveOwnKey == null
+        ? table.scan(reader, orderOf(table), KeyRange.ALL, false, false, ReadMode.SNAPSHOT)
+        : table.scanFrom(reader, Arrays.copyOf(aboveOwnKey, aboveOwnKey.length + 1));
+  }
+
+  /** The key of a row from such a scan. */
+  public byte[] sourceKey(int position, Row row) {
+    return sources.key(position, ((ClusteredRow) row).key());
+  }
+
+  /** The key of a row of any table, or null if that is not a source. */
+  public byte[] sourceKey(long tableId, byte[] ownKey) {
+    Integer position = sourcePositions.get(tableId);
+    return position == null ? null : sources.key(position, ownKey);
+  }
+
+  /** Null if the reader sees no such row. */
+  public Row sourceRow(EngineTransaction reader, byte[] key) {
+    return sources
+        .get(sources.position(key))
+        .get(reader, new EncodedKey(sources.ownKey(key)), ReadMode.SNAPSHOT);
   }
 
   /**
-   * Whether the trees can be filled in stages. They must be B+trees, and a copy must have the
-   * source's keys, so that its rows are only appended. A VECTOR index is trained in each attempt.
+   * Whether the trees can be filled in stages. They must be B+trees, and a copy must keep the
+   * source's keys, so that two rows never exchange one. A VECTOR index is trained in each attempt.
    */
   public boolean allowsStages() {
     return trees.stream()
+            .flatMap(List::stream)
             .allMatch(tree -> tree.tree() instanceof BTree && tree.def().kind() != IndexKind.VECTOR)
-        && (!copies() || (followsSourceOrder(0) && keyTypes(source).equals(keyTypes(target))));
+        && (!copies()
+            || (repeatable() && keepsKeyOrder() && keyTypes(source).equals(keyTypes(target))));
   }
 
   private static List<Object> keyTypes(EngineTable table) {
@@ -110,19 +168,28 @@ public final class BuildTarget {
             .toList();
   }
 
-  public List<IndexTree> trees() {
-    return trees;
+  /** The trees of the target at that position. */
+  public List<IndexTree> trees(int position) {
+    return trees.get(position);
   }
 
   /** Whether a row always maps to the same records. A newly generated row id does not. */
   public boolean repeatable() {
-    return source.data().hiddenKey() || !target.data().hiddenKey();
+    return keepsRowIds() || !target.data().hiddenKey();
   }
 
-  /** Whether a scan of the source is likely to produce the keys of this tree in order. */
-  public boolean followsSourceOrder(int tree) {
-    return trees.get(tree).def().primary()
-        && sourceOrder().primary()
+  /** Two sources can have the same row id. */
+  private boolean keepsRowIds() {
+    return source.data().hiddenKey() && sources.size() == 1;
+  }
+
+  /** Whether a scan is likely to produce the keys of the first tree in order. */
+  public boolean appendsRows() {
+    return copies() && sources.size() == 1 && targets.size() == 1 && keepsKeyOrder();
+  }
+
+  private boolean keepsKeyOrder() {
+    return orderOf(source).primary()
         && (target.data().hiddenKey() || keyNames(source.def()).equals(keyNames(target.def())));
   }
 
@@ -139,7 +206,7 @@ public final class BuildTarget {
     if (copies()) {
       records(convert(decode(row)), sink);
     } else {
-      entries(0, row::get, storedRowId(row), sink);
+      entries(0, 0, row::get, storedRowId(row), sink);
     }
   }
 
@@ -149,7 +216,7 @@ public final class BuildTarget {
 
   /** The first of a copy's three steps. */
   public Values decode(Row row) {
-    return new Values(row.toArray(), storedRowId(row));
+    return new Values(row.toArray(), storedRowId(row), 0);
   }
 
   private long storedRowId(Row row) {
@@ -158,53 +225,59 @@ public final class BuildTarget {
 
   /** The second step, which must see the rows in their order, on the statement's thread. */
   public Values convert(Values row) {
-    return new Values(conversion.apply(row.columns), newRowId(row.rowId));
+    Object[] values = conversion.apply(row.columns);
+    int position = placement.applyAsInt(values);
+    TableData table = targets.get(position).data();
+    return new Values(values, table.hiddenKey() ? rowIdIn(table, row) : 0, position);
   }
 
-  private long newRowId(long storedId) {
-    TableData table = target.data();
-    if (!table.hiddenKey()) {
-      return 0;
-    }
-    if (!source.data().hiddenKey()) {
-      return table.nextRowId();
-    }
-    table.counters().nextRowId.accumulateAndGet(storedId + 1, Math::max);
-    return storedId;
+  private long rowIdIn(TableData table, Values row) {
+    return keepsRowIds() ? row.rowId : table.nextRowId();
   }
 
   /** The third step. */
   public void records(Values converted, Sink sink) {
     Object[] values = converted.columns;
-    TableData table = target.data();
+    TableData table = targets.get(converted.target).data();
     sink.accept(
         0,
-        table.clustered().codec().encode(values, converted.rowId),
+        targets.key(converted.target, table.clustered().codec().encode(values, converted.rowId)),
         table.rows().encode(values, Version.HEADER));
-    entries(1, column -> values[column], converted.rowId, sink);
+    entries(converted.target, 1, column -> values[column], converted.rowId, sink);
   }
 
-  private void entries(int firstTree, IntFunction<Object> row, long rowId, Sink sink) {
-    for (int tree = firstTree; tree < trees.size(); tree++) {
-      for (byte[] key : trees.get(tree).codec().entries(row, rowId)) {
-        sink.accept(tree, key, ENTRY);
+  private void entries(
+      int position, int firstTree, IntFunction<Object> row, long rowId, Sink sink) {
+    List<IndexTree> own = trees.get(position);
+    for (int tree = firstTree; tree < own.size(); tree++) {
+      for (byte[] key : own.get(tree).codec().entries(row, rowId)) {
+        sink.accept(tree, targets.key(position, key), ENTRY);
       }
     }
   }
 
-  /** Records the number of rows that the trees have. */
-  public void countRows(long rows) {
-    if (conversion != null) {
-      target.data().counters().rows.add(rows - target.data().counters().rows.get());
+  /** Updates the counters of a copy, whose targets have these numbers of rows. */
+  public void countRows(long[] rows) {
+    for (int position = 0; copies() && position < rows.length; position++) {
+      TableData.Counters counters = targets.get(position).data().counters();
+      counters.rows.add(rows[position] - counters.rows.get());
+      if (keepsRowIds()) {
+        counters.nextRowId.accumulateAndGet(source.data().counters().nextRowId.get(), Math::max);
+      }
     }
   }
 
   /** The error for a record that repeats a unique key in the snapshot of the reader. */
-  public EngineException duplicate(Transaction reader, IndexTree tree, byte[] key, byte[] value) {
+  public EngineException duplicate(Transaction reader, int tree, byte[] key, byte[] value) {
+    EngineTable table = targets.get(targets.position(key));
+    IndexTree index = trees(targets.position(key)).get(tree);
     Row row =
-        tree.def().primary()
-            ? target.data().rows().row(value, Version.HEADER)
-            : target.get(reader, new EncodedKey(tree.codec().clusteredKey(key)), ReadMode.SNAPSHOT);
-    return tree.codec().duplicate(row.toArray());
+        index.def().primary()
+            ? table.data().rows().row(value, Version.HEADER)
+            : table.get(
+                reader,
+                new EncodedKey(index.codec().clusteredKey(targets.ownKey(key))),
+                ReadMode.SNAPSHOT);
+    return index.codec().duplicate(row.toArray());
   }
 }

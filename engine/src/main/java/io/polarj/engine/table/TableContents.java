@@ -37,12 +37,7 @@ public record TableContents(TableData table) implements TableChange.Contents {
     }
   }
 
-  /** Passes on the rows in the order of an index that has one entry for each. */
-  public void forEachRow(IndexDef order, Consumer<Object[]> action) {
-    rows(order).forEach(action);
-  }
-
-  /** Reads the rows on demand, in the order of such an index. */
+  /** Reads the rows on demand, in the order of an index that has one entry for each. */
   public Stream<Object[]> rows(IndexDef order) {
     IndexTree index = table.index(order);
     IndexCursor entries = index.tree().ascending(null, null);

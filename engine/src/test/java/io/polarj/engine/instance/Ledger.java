@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.KeyRange;
 import io.polarj.engine.api.ObjectName;
+import io.polarj.engine.api.PartitionChange;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
 import io.polarj.engine.api.RowCursor;
@@ -21,6 +22,7 @@ import io.polarj.engine.schema.IndexColumn;
 import io.polarj.engine.schema.IndexDef;
 import io.polarj.engine.schema.IndexKind;
 import io.polarj.engine.schema.IndexOptions;
+import io.polarj.engine.schema.Partitioning;
 import io.polarj.engine.schema.TableDef;
 import io.polarj.engine.schema.TypeKind;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -41,13 +44,14 @@ final class Ledger {
   private static final ColumnType BIGINT = ColumnType.of(TypeKind.BIGINT);
 
   /** The changes that build trees. */
-  enum Change {
+  enum Change implements Function<Engine, TableChange> {
     ADD_INDEXES,
     ADD_COLUMN_AND_INDEXES,
     REBUILD,
     NEW_PRIMARY_KEY;
 
-    TableChange of(Engine engine) {
+    @Override
+    public TableChange apply(Engine engine) {
       TableDef old = engine.catalog().table(SCHEMA, TABLE);
       List<IndexDef> indexes = new ArrayList<>(old.indexes());
       List<ColumnDef> columns = new ArrayList<>(old.columns());
@@ -78,6 +82,20 @@ final class Ledger {
     boolean copies() {
       return this == REBUILD || this == NEW_PRIMARY_KEY;
     }
+  }
+
+  /** Moves all rows into this many new leaves, or back into the table for 0. */
+  static TableChange repartitioned(TableChange change, int leaves) {
+    TableDef def =
+        leaves == 0
+            ? change.definition().withExtension(Partitioning.class, null)
+            : PartitionDdlTest.partitioned(change.definition(), new long[leaves]);
+    return new TableChange(NAME, def, change.conversion())
+        .withPartitions(PartitionChange.moving(row -> leafOf(row, Math.max(1, leaves))));
+  }
+
+  private static int leafOf(Object[] row, int leaves) {
+    return Math.floorMod((Long) row[0], leaves);
   }
 
   /** The committed value of n by id. */
@@ -144,6 +162,10 @@ final class Ledger {
   /** Inserts, updates or, for a null n, deletes a row, and notes that in {@code changes}. */
   void put(Transaction transaction, Map<Long, Long> changes, long id, Long n) {
     Table table = engine.openTableToWrite(transaction, SCHEMA, TABLE);
+    int leaves = Partitioning.tableIds(table.def()).size();
+    if (leaves > 0) {
+      table = table.placedBy(row -> leafOf(row, leaves), _ -> new byte[0]);
+    }
     boolean exists = changes.containsKey(id) ? changes.get(id) != null : committed.containsKey(id);
     Row row =
         exists

@@ -15,6 +15,11 @@ record ObservedDdl(Consumer<String> observer) implements Client {
   static final String WAITING = "Waiting for table metadata lock";
 
   static void alter(Engine engine, TableChange change, Consumer<String> observer) {
+    alter(engine, change, TableChange.Verifier.NONE, observer);
+  }
+
+  static void alter(
+      Engine engine, TableChange change, TableChange.Verifier verifier, Consumer<String> observer) {
     engine
         .ddl()
         .runDdl(
@@ -26,7 +31,7 @@ record ObservedDdl(Consumer<String> observer) implements Client {
                 60,
                 DdlRequest.ReplicaWait.DEFAULT),
             () -> {
-              engine.alterTables(List.of(change), TableChange.Verifier.NONE, 60);
+              engine.alterTables(List.of(change), verifier, 60);
               return null;
             });
   }

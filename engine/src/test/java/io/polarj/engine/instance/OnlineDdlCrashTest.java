@@ -49,7 +49,7 @@ class OnlineDdlCrashTest {
       if (after.catalog().table(SCHEMA, TABLE).indexes().size() == 2) {
         assertThat(acknowledged).as(where).isFalse();
         assertThat(restarted.readdir("/data")).as(where).hasSize(dataFiles);
-        ObservedDdl.alter(after, change.of(after), _ -> {});
+        ObservedDdl.alter(after, change.apply(after), _ -> {});
       }
       assertThat(Ledger.read(after)).as(where).isIn(ledger.committed, ledger.attempted);
       after.diagnostics().purgeNow();
@@ -61,7 +61,7 @@ class OnlineDdlCrashTest {
 
   private static boolean alter(PrimaryEngine engine, Change change, Ledger ledger) {
     try {
-      ObservedDdl.alter(engine, change.of(engine), _ -> ledger.tryWrites(20));
+      ObservedDdl.alter(engine, change.apply(engine), _ -> ledger.tryWrites(20));
       return true;
     } catch (EngineException.StorageFailure e) {
       return false;

@@ -54,7 +54,7 @@ class OnlineDdlTest {
   }
 
   private void alter(Change change, Consumer<String> observer) {
-    ObservedDdl.alter(engine, change.of(engine), observer);
+    ObservedDdl.alter(engine, change.apply(engine), observer);
   }
 
   private void alterAndAtStart(Change change, Runnable action) {

@@ -5,20 +5,33 @@ import static io.polarj.engine.instance.Fixture.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.TableChange;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.instance.Ledger.Change;
+import io.polarj.engine.schema.Collation;
+import io.polarj.engine.schema.ColumnDef;
+import io.polarj.engine.schema.ColumnType;
+import io.polarj.engine.schema.IndexColumn;
+import io.polarj.engine.schema.IndexDef;
+import io.polarj.engine.schema.Partitioning;
+import io.polarj.engine.schema.TableDef;
+import io.polarj.engine.schema.TypeKind;
 import io.polarj.engine.storage.DatabaseStorage;
 import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.Clock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -57,9 +70,139 @@ class ResumedBuildTest {
   @CsvSource({"ADD_INDEXES, true", "REBUILD, true", "REBUILD, false"})
   void buildEndsAlthoughNoAttemptIsLongEnough(Change change, boolean primaryKey) {
     Ledger ledger = new Ledger(engine, primaryKey, ROWS, random.nextLong());
+
+    assertThat(attemptsUntilAltered(change, ledger)).isGreaterThan(3);
+    ledger.tryWrites(100);
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, true", "0, 3, false", "4, 7, true", "40, 0, true"})
+  void moveOfRowsEndsAlthoughNoAttemptIsLongEnough(int before, int after, boolean primaryKey) {
+    Ledger ledger = new Ledger(engine, primaryKey, ROWS, random.nextLong());
+    if (before > 0) {
+      alter(it -> Ledger.repartitioned(plainCopy(it), before), _ -> {});
+    }
+
+    assertThat(
+            attemptsUntilAltered(
+                it -> Ledger.repartitioned(Change.REBUILD.apply(it), after), ledger))
+        .isGreaterThan(3);
+    ledger.tryWrites(100);
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void resumedMoveSkipsAndCountsTheRowsOfTheFirstAttempt() {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    alter(it -> Ledger.repartitioned(plainCopy(it), 2), _ -> {});
+    Function<Engine, TableChange> reorganize =
+        it -> Ledger.repartitioned(new TableChange(Ledger.NAME, def(it), null), 3);
+    attempt(reorganize, ledger, state -> state.contains(MERGING));
+    ledger.tryWrites(100);
+    List<String> states = new ArrayList<>();
+    long[] rows = {0};
+
+    ObservedDdl.alter(
+        engine,
+        reorganize.apply(engine),
+        tables -> rows[0] = tables.apply(Ledger.NAME).rowCountEstimate(),
+        states::add);
+
+    assertThat(states).noneMatch(state -> state.contains(READING));
+    assertThat(rows[0]).isEqualTo(ledger.committed.size());
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void expiredMoveReleasesItsLeaves() {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    attempt(it -> Ledger.repartitioned(plainCopy(it), 5), ledger, state -> state.contains(MERGING));
+    purge();
+    assertThat(tableFiles()).isGreaterThan(5);
+
+    skippedNanos.addAndGet(BuildCheckpoints.WAIT_LIMIT.toNanos());
+
+    assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ADD_INDEXES, 0", "REBUILD, 0", "REBUILD, 3"})
+  void failedBuildReleasesItsStages(Change change, int leaves) {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    RuntimeException killed = new EngineException.Interrupted();
+
+    assertThatThrownBy(() ->
+            alter(
+                it ->
+                    leaves == 0 ? change.apply(it) : Ledger.repartitioned(change.apply(it), leaves),
+                state -> {
+                  if (state.contains(MERGING) && percent(state) > 40) {
+                    throw killed;
+                  }
+                }))
+        .hasRootCause(killed);
+
+    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void stagedMoveKeepsTheLongestKeysAndLongValues() {
+    List<ColumnDef> columns =
+        List.of(
+            ColumnDef.of("id", ColumnType.of(TypeKind.BIGINT), false),
+            ColumnDef.of("k", ColumnType.varchar(4000).withCollation(Collation.DEFAULT), false),
+            ColumnDef.of("l", ColumnType.varchar(4000).withCollation(Collation.DEFAULT), false),
+            ColumnDef.of("v", ColumnType.of(TypeKind.BLOB), false));
+    List<IndexDef> indexes =
+        List.of(
+            new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(2, 0))),
+            new IndexDef(0, "k", false, false, List.of(new IndexColumn(1, 0))));
+    engine.createSchema(SCHEMA);
+    engine.createTable(new TableDef(0, 0, SCHEMA, TABLE, columns, indexes, Map.of()));
+    List<Object[]> rows = new ArrayList<>();
+    for (long id = 0; id < 200; id++) {
+      byte[] value = new byte[random.nextInt(150_000)];
+      random.nextBytes(value);
+      rows.add(new Object[] {id, "k".repeat(2000), "l".repeat(700 + (int) id), value});
+    }
+    Fixture.run(
+        engine,
+        writer ->
+            rows.forEach(
+                row -> engine.openTableToWrite(writer, SCHEMA, TABLE).insert(writer, row)));
+    List<String> states = new ArrayList<>();
+    List<Object[]> moved = new ArrayList<>();
+
+    ObservedDdl.alter(
+        engine,
+        Ledger.repartitioned(plainCopy(engine), 3),
+        tables -> tables.apply(Ledger.NAME).forEachRow(moved::add),
+        states::add);
+
+    assertThat(states).anyMatch(state -> state.contains("sorting"));
+    moved.sort(Comparator.comparing(row -> (Long) row[0]));
+    assertThat(moved).containsExactlyElementsOf(rows);
+    assertNothingIsLeft();
+  }
+
+  private static TableDef def(Engine engine) {
+    return engine.catalog().table(SCHEMA, TABLE);
+  }
+
+  private static TableChange plainCopy(Engine engine) {
+    return new TableChange(Ledger.NAME, def(engine), TableChange.SAME_ROWS);
+  }
+
+  private int attemptsUntilAltered(Function<Engine, TableChange> change, Ledger ledger) {
     int attempts = 0;
     do {
       assertThat(++attempts).isLessThan(100);
+      ledger.tryWrites(20);
       AtomicInteger phasesLeft = new AtomicInteger(random.nextInt(1, 14));
       AtomicReference<String> phase = new AtomicReference<>("");
       attempt(
@@ -70,11 +213,7 @@ class ResumedBuildTest {
             return !name.equals(phase.getAndSet(name)) && phasesLeft.decrementAndGet() == 0;
           });
     } while (!isAltered());
-
-    assertThat(attempts).isGreaterThan(3);
-    ledger.tryWrites(100);
-    assertThat(Ledger.read(engine)).isEqualTo(ledger.committed);
-    assertNothingIsLeft();
+    return attempts;
   }
 
   @ParameterizedTest
@@ -178,7 +317,8 @@ class ResumedBuildTest {
   }
 
   /** Runs the change beside a writer. The power fails soon after the first matching report. */
-  private void attempt(Change change, Ledger ledger, Predicate<String> failsAt) {
+  private void attempt(
+      Function<Engine, TableChange> change, Ledger ledger, Predicate<String> failsAt) {
     boolean[] failing = {false};
     try {
       alter(
@@ -210,8 +350,8 @@ class ResumedBuildTest {
     ledger.continueOn(engine);
   }
 
-  private void alter(Change change, Consumer<String> observer) {
-    ObservedDdl.alter(engine, change.of(engine), observer);
+  private void alter(Function<Engine, TableChange> change, Consumer<String> observer) {
+    ObservedDdl.alter(engine, change.apply(engine), observer);
   }
 
   /** Completes the change, and returns the progress that it has reported in that phase. */
@@ -244,7 +384,9 @@ class ResumedBuildTest {
     purge();
     assertThat(engine.diagnostics().check()).isEmpty();
     assertThat(engine.diagnostics().unreachablePages()).isEmpty();
-    assertThat(tableFiles()).as(files.readdir("/data").toString()).isEqualTo(1);
+    assertThat(tableFiles())
+        .as(files.readdir("/data").toString())
+        .isEqualTo(1 + Partitioning.tableIds(def(engine)).size());
   }
 
   private record SkippingClock(AtomicLong skippedNanos) implements Clock {

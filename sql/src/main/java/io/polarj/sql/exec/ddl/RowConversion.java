@@ -93,7 +93,7 @@ final class RowConversion implements TableChange.OrderedConversion {
 
   @Override
   public Optional<String> inputs() {
-    if (!keepsKey()) {
+    if (!keepsKey() || ids != null || columns.addsExpressionDefault()) {
       return Optional.empty();
     }
     boolean usesTime = IntStream.range(0, target.columns().size()).anyMatch(this::mayUseTime);
