@@ -21,8 +21,10 @@ import java.util.Properties;
 record StoreConnector(String url, boolean shared) {
   private static final int SHARED_TIMEOUT_SECONDS = 5;
   private static final int SINGLE_TIMEOUT_SECONDS = 15;
-  private static final int LOCK_TIMEOUT_SECONDS = 2;
   private static final int IDLE_TRANSACTION_SECONDS = 2;
+
+  /** A successor must outwait the open transaction of a lost host. */
+  private static final int LOCK_TIMEOUT_SECONDS = IDLE_TRANSACTION_SECONDS + 1;
 
   Connection connect() throws SQLException {
     DriverManager.getDriver(url); // Unlike getConnection, it fails without quoting the password.
