@@ -46,6 +46,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ColumnsOnMysqlTest {
   private static final Pattern SLICE = Pattern.compile("(column-types|placeholders)\\.sql");
 
+  /** One function needs INSTALL COMPONENT, and release 8.4 has none for vectors. */
+  private static final String ABSENT_FROM_MYSQL =
+      "(MYSQL_QUERY_ATTRIBUTE|DISTANCE\\(|.*VECTOR|VEC_).*";
+
   /**
    * CI compares one in so many expressions. The number has no factor in common with the operands'.
    */
@@ -110,8 +114,7 @@ class ColumnsOnMysqlTest {
           continue;
         }
         List<Pair> pairs = comparison.run(form, selection.apply(form, number++));
-        // MySQL has that function only after INSTALL COMPONENT.
-        if (complete && pairs.isEmpty() && !form.name().startsWith("MYSQL_QUERY_ATTRIBUTE")) {
+        if (complete && pairs.isEmpty() && !form.name().matches(ABSENT_FROM_MYSQL)) {
           wrong.add("MySQL accepts no item of " + form.name());
         }
         pairs.stream()
