@@ -42,9 +42,12 @@ public final class StorageAdmin implements AutoCloseable {
 
   /** The same, even if it was declared lost. */
   public static boolean responds(NodeView node) {
-    return node.silentMillis() >= 0
-        && node.silentMillis() <= MAX_SILENT_MILLIS
-        && !node.disk().equals(DiskState.FAILED.name());
+    return runs(node) && !node.disk().equals(DiskState.FAILED.name());
+  }
+
+  /** The same, even if its disk has failed. */
+  public static boolean runs(NodeView node) {
+    return node.silentMillis() >= 0 && node.silentMillis() <= MAX_SILENT_MILLIS;
   }
 
   /** Lists no chunk while the active PolarCtrl is of release 0.5 or older. */

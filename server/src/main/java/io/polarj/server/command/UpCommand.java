@@ -6,6 +6,7 @@ import io.polarj.server.cluster.Detached;
 import io.polarj.server.cluster.TopologySource;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.ConfigurationException;
+import io.polarj.server.config.KnownDisks;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.StartException;
 import io.polarj.server.config.UpOptions;
@@ -131,8 +132,13 @@ public final class UpCommand implements Callable<Integer> {
       System.out.println("sized for a dedicated host; settings override these values:");
       System.out.print(settings.hostSizes().lines("  "));
     }
+    ClusterIdentity identity = ClusterIdentity.read(data.path());
+    KnownDisks disks = new KnownDisks(data.path(), identity);
+    identity.localChunkServers().stream()
+        .flatMap(node -> disks.refusal(node).stream())
+        .forEach(problem -> System.out.println("warning: " + problem));
     cluster.endpoints().forEach(System.out::println);
-    System.out.println(WebConsole.describe(ClusterIdentity.read(data.path()), settings));
+    System.out.println(WebConsole.describe(identity, settings));
     standby.ifPresent(setup -> System.out.println(setup.awaitStreaming(data.path())));
     System.out.println(
         "ready; stop with "

@@ -132,9 +132,9 @@ record ChunkFindings(ClusterFacts facts) {
     if (returned.isPresent() && facts.summary().stuck() > 0) {
       return "run `polarj ctl recommission %d`".formatted(returned.get().node());
     }
-    String absent = facts.absentStorage();
-    if (!absent.isEmpty()) {
-      return "start or replace %s, and %s".formatted(absent, Finding.AWAIT_REPAIR);
+    String steps = facts.restoreStorage("start or replace");
+    if (!steps.isEmpty()) {
+      return steps + ", and " + Finding.AWAIT_REPAIR;
     }
     return facts.summary().stuck() > 0
         ? "see why the repair is blocked with `polarj ctl summary`"

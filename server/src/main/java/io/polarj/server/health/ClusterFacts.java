@@ -88,18 +88,35 @@ public record ClusterFacts(
     return servers.stream().filter(server -> server.node() == node).findFirst();
   }
 
-  /** Names the storage that is down, for a sentence such as "start a1, a2". */
-  String absentStorage() {
-    List<String> names = new ArrayList<>();
+  /**
+   * The steps that bring back the storage that is down, or empty. {@code verb} is the step for a
+   * host or ChunkServer that does not run.
+   */
+  String restoreStorage(String verb) {
+    List<String> stopped = new ArrayList<>();
+    List<String> diskless = new ArrayList<>();
     for (Host host : hosts.running(Host.Role.STORAGE)) {
       List<Integer> absent = host.disks().keySet().stream().filter(this::isAbsent).toList();
-      if (spansHosts() && absent.size() == host.disks().size()) {
-        names.add(host.name());
+      if (spansHosts()
+          && absent.size() == host.disks().size()
+          && absent.stream().noneMatch(this::runs)) {
+        stopped.add(host.name());
       } else {
-        absent.forEach(node -> names.add("ChunkServer " + node));
+        absent.forEach(node -> (runs(node) ? diskless : stopped).add("ChunkServer " + node));
       }
     }
-    return String.join(", ", names);
+    List<String> steps = new ArrayList<>();
+    if (!stopped.isEmpty()) {
+      steps.add(verb + " " + String.join(", ", stopped));
+    }
+    if (!diskless.isEmpty()) {
+      steps.add("mount or replace the disk of " + String.join(", ", diskless));
+    }
+    return String.join(", and ", steps);
+  }
+
+  private boolean runs(int node) {
+    return server(node).filter(StorageAdmin::runs).isPresent();
   }
 
   private boolean isAbsent(int node) {
@@ -110,9 +127,9 @@ public record ClusterFacts(
 
   /** A remedy that begins with the harmless alternative. */
   String startOr(String otherwise) {
-    String absent = absentStorage();
-    return absent.isEmpty()
+    String steps = restoreStorage("start");
+    return steps.isEmpty()
         ? "if that persists, " + otherwise
-        : "start " + absent + "; if that is not possible, " + otherwise;
+        : steps + "; if that is not possible, " + otherwise;
   }
 }

@@ -70,12 +70,11 @@ record LogFindings(ClusterFacts facts, ClusterFacts.Log log) {
     long working = members.stream().filter(member -> includes(serving, member)).count();
     int wanted = Math.max(LogMemberSpec.MEMBERS, members.size());
     if (working < wanted) {
-      String absent = facts.absentStorage();
+      String steps = facts.restoreStorage("start or replace");
       return Optional.of(
           Finding.degraded(
               "only %d of the %d log nodes and page servers serve".formatted(working, wanted),
-              (absent.isEmpty() ? "" : "start or replace " + absent + ", and ")
-                  + Finding.AWAIT_REPAIR));
+              (steps.isEmpty() ? "" : steps + ", and ") + Finding.AWAIT_REPAIR));
     }
     Grant grant = log.grant().orElseThrow();
     if (!grant.formerNodes().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.polarj.server.setup;
 
+import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.FailoverKeys;
 import io.polarj.server.config.Host;
@@ -250,8 +251,11 @@ public final class InitCommand implements Runnable {
     out.printf(
         "Copy each bundle to its host, and run `sudo BUNDLE/install` or `polarj up --data BUNDLE`.%n"
             + "The admin token and root's password are in %s.%n"
+            + "Clients verify the hosts with %s.%n"
             + "Keep %s private, and keep it for renewals and new hosts.%n",
-        directory.resolve(AUTHORITY).resolve(SecurityDirectory.SECRETS_FILE), directory);
+        directory.resolve(AUTHORITY).resolve(SecurityDirectory.SECRETS_FILE),
+        directory.resolve(AUTHORITY).resolve(MutualTls.AUTHORITY_FILE),
+        directory);
     out.flush();
   }
 }

@@ -21,6 +21,7 @@ public final class SqlTarget {
   public static final String INIT_PORT_VARIABLE = "POLARJ_INIT_TCP_PORT";
 
   private static final int DEFAULT_PORT = 3406;
+  private static final int ACCESS_DENIED = 1045;
 
   @Mixin private DatabaseOption data;
 
@@ -95,9 +96,14 @@ public final class SqlTarget {
               .yearIsDateType(false)
               .build());
     } catch (SQLException e) {
+      boolean lacksPassword = e.getErrorCode() == ACCESS_DENIED && password == null && !local;
       throw new StartException(
-          "cannot connect to %s:%d: %s"
-              .formatted(server.host(), serverPort, SqlClient.serverMessage(e)),
+          "cannot connect to %s:%d: %s%s"
+              .formatted(
+                  server.host(),
+                  serverPort,
+                  SqlClient.serverMessage(e),
+                  lacksPassword ? "; give the password with -p" : ""),
           e);
     }
   }

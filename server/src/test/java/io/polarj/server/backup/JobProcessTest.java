@@ -50,7 +50,7 @@ class JobProcessTest {
         .succeedsWithin(LIMIT)
         .isEqualTo(
             new JobResult.Failed(
-                "name the backup target with --to or --from, or set backup.target"));
+                "name the backup target with --to or --from, or set backup.target or backup.archive"));
   }
 
   @Test

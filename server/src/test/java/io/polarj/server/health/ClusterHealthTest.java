@@ -2,6 +2,7 @@ package io.polarj.server.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.polarj.logstore.protocol.Grant;
 import io.polarj.logstore.protocol.Layout;
 import io.polarj.logstore.protocol.Member;
@@ -138,6 +139,33 @@ final class ClusterHealthTest {
       }
     }
     assertThat(verdicts).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, FAILED, mount or replace the disk of ChunkServer",
+    "60000, FAILED, start or replace a1",
+    "60000, HEALTHY, start or replace a1"
+  })
+  void onlyAHostThatIsSilentNeedsAStart(long silentMillis, String disk, String step)
+      throws IOException {
+    Hosts hosts = topology(3, "a1 b1 c1", ClusterHealthTest::allRoles);
+    ClusterFacts healthy = facts(hosts, hosts.running(Host.Role.STORAGE), Optional.empty());
+    List<NodeView> servers = new ArrayList<>(healthy.servers());
+    ObjectNode first = CtlClient.JSON.valueToTree(servers.getFirst());
+    first.put("silentMillis", silentMillis).put("disk", disk);
+    servers.set(0, CtlClient.JSON.convertValue(first, NodeView.class));
+    ClusterFacts facts =
+        new ClusterFacts(
+            hosts,
+            healthy.store(),
+            healthy.summary(),
+            servers,
+            healthy.redundancy(),
+            healthy.nodes(),
+            healthy.log());
+
+    assertThat(ClusterHealth.findings(facts).getFirst().remedy()).startsWith(step);
   }
 
   @Test

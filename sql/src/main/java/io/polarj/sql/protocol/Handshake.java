@@ -171,10 +171,13 @@ public final class Handshake {
   private boolean meetsRequirement(Account account) {
     CertificateRequirement required = account.login().certificate();
     String shortfall = required == null ? null : session.security().tls().shortfall(required);
+    if (!encrypted && account.login().requireSsl()) {
+      shortfall = "the account requires TLS, and the client has not used it";
+    }
     if (shortfall != null) {
       LOG.warn("refused a login as {}: {}", account.name().quoted(), shortfall);
     }
-    return shortfall == null && (encrypted || !account.login().requireSsl());
+    return shortfall == null;
   }
 
   /** An imported hash can verify only its own method. */

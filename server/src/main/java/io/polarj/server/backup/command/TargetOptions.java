@@ -58,7 +58,8 @@ abstract class TargetOptions {
     Settings settings = Settings.read(data());
     String location = target != null ? target : BackupTargets.defaultTarget(settings);
     if (location.isEmpty()) {
-      throw new StartException("name the backup target with --to or --from, or set backup.target");
+      throw new StartException(
+          "name the backup target with --to or --from, or set backup.target or backup.archive");
     }
     try (ObjectStore store = BackupTargets.open(location, settings)) {
       action.run(new Repository(store));
