@@ -38,7 +38,11 @@ final class InitTest {
 
   @Test
   void eachBundleIsADataDirectoryWithoutTheAuthoritysKey() throws IOException {
-    init(HOSTS + "--port 4000 --set volume.size=2G").done();
+    String printed = init(HOSTS + "--port 4000 --set volume.size=2G").done().out();
+    assertThat(Path.of(printed.replaceFirst("(?s).*verify the hosts with (\\S+)\\.\n.*", "$1")))
+        .content()
+        .contains("BEGIN CERTIFICATE")
+        .doesNotContain("PRIVATE KEY");
     for (String host : List.of("a", "b", "c")) {
       Path bundle = root.resolve(host);
       ClusterIdentity cluster = ClusterIdentity.read(bundle);

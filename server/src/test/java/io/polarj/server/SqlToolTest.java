@@ -86,6 +86,6 @@ final class SqlToolTest {
   @Test
   void theClustersPasswordIsNotSentToANamedHost() {
     assertThat(sql("--host", "127.0.0.1", "-P", "" + cluster.port(), "-e", "SELECT 1").err())
-        .contains("Access denied");
+        .contains("Access denied", "give the password with -p");
   }
 }

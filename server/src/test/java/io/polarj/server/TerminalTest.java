@@ -8,6 +8,7 @@ import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.DataDirectory;
 import io.polarj.server.config.Settings;
 import io.polarj.server.config.UpOptions;
+import io.polarj.server.role.ChunkServerRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,15 +50,21 @@ final class TerminalTest {
     Program.run("kill", "-TERM", "--", "-" + up.pid()); // A background job ignores SIGINT.
     assertThat(up.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(output).content().contains("stopped").doesNotContain("started again", "is killed");
+    assertThat(output).content().contains("roles that need at least").doesNotContain("warning");
     assertThat(data.resolve("log/primary.log"))
         .content()
         .contains("serves as the primary")
         .doesNotContain("ERROR");
     assertThat(UpOptions.read(data)).isEqualTo(new UpOptions(port, 0, true));
 
+    Path disk = ChunkServerRole.diskFile(data, 1);
+    Files.move(disk.getParent(), data.resolve("unmounted"));
     Process detaching = up(data.resolve("second.out"), "--no-processes", "--detach");
     assertThat(detaching.waitFor()).isZero();
-    assertThat(data.resolve("second.out")).content().doesNotContain(" INFO ");
+    assertThat(data.resolve("second.out"))
+        .content()
+        .containsPattern("warning: .*" + Pattern.quote(disk + " is missing"))
+        .doesNotContain(" INFO ");
     assertThat(data.resolve("log/up.log")).content().contains("serves as the primary");
     assertThat(DataDirectory.readSqlAddress(data).port()).isEqualTo(port);
     assertThat(UpOptions.read(data)).isEqualTo(new UpOptions(port, 0, false));

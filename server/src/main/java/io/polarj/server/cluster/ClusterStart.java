@@ -91,6 +91,7 @@ public record ClusterStart(
           .ifPresent(store -> progress.accept("redo archive " + store.location()));
       BackupTargets.checkScheduled(plan.settings());
       prepare(directory, plan);
+      progress.accept(MemoryPlan.of(plan, processes).describe(HostMemory.totalBytes()));
       Launcher launcher =
           (processes ? RoleHosting.PROCESSES : RoleHosting.THREADS)
               .launcher(data, plan.cluster(), plan.settings(), plan.stopLimit());

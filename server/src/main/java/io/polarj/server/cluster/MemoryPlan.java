@@ -62,11 +62,23 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
     }
   }
 
+  private long heaps() {
+    return baseHeapBytes + poolBytes / POOL_BYTES_PER_HEAP_BYTE;
+  }
+
+  private long totalBytes() {
+    return poolBytes + redoBytes + heaps();
+  }
+
+  String describe(long hostBytes) {
+    return "roles that need at least %s of this host's %s once their buffer pools are full"
+        .formatted(ByteSize.format(totalBytes()), ByteSize.format(hostBytes));
+  }
+
   /** {@code heapBytes} is the heap that the pools' frame descriptors must fit into. */
   List<String> warnings(long hostBytes, long heapBytes) {
     List<String> warnings = new ArrayList<>();
-    long heaps = baseHeapBytes + poolBytes / POOL_BYTES_PER_HEAP_BYTE;
-    if (poolBytes + redoBytes + heaps > hostBytes) {
+    if (totalBytes() > hostBytes) {
       warnings.add(
           ("the buffer pools (%s), pending redo (%s) and heaps (%s) exceed the %s of this host or"
                   + " cgroup, so the kernel may kill PolarJ as they fill; lower buffer.pool.size,"
@@ -74,7 +86,7 @@ record MemoryPlan(long poolBytes, long redoBytes, long baseHeapBytes) {
               .formatted(
                   ByteSize.format(poolBytes),
                   ByteSize.format(redoBytes),
-                  ByteSize.format(heaps),
+                  ByteSize.format(heaps()),
                   ByteSize.format(hostBytes)));
     }
     if (heapForPools(poolBytes) > heapBytes) {

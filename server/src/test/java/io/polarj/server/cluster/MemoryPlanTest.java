@@ -43,6 +43,12 @@ final class MemoryPlanTest {
         .contains("a heap of 4096 MiB", "-Xmx");
   }
 
+  @Test
+  void theTotalHasThePoolsThePendingRedoAndTheHeaps() {
+    assertThat(new MemoryPlan(64 * GIB, 2 * GIB, GIB).describe(80 * GIB))
+        .contains("at least 68 GiB of this host's 80 GiB");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "16, 0::/, memory.max, max, 3072",

@@ -2,6 +2,9 @@ package io.polarj.sql.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.netty.buffer.ByteBuf;
 import io.polarj.sql.protocol.auth.AuthPlugin;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Logins, roles, SHOW GRANTS and the hiding of objects, as clients see them. */
 class AccountsTest {
@@ -99,6 +103,23 @@ class AccountsTest {
     assertThat(logIn("bo", "tls", "?sslMode=trust")).isEqualTo("bo@localhost");
     root.run("ALTER USER bo@localhost ACCOUNT LOCK");
     assertThat(logIn("bo", "tls", "?sslMode=trust")).isEqualTo("3118");
+  }
+
+  @Test
+  void theLogSaysThatARefusedAccountRequiresTls() throws IOException {
+    root.run("CREATE USER tess IDENTIFIED BY 'tls' REQUIRE SSL");
+    Logger logger = (Logger) LoggerFactory.getLogger(Handshake.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    try {
+      assertThat(logIn("tess", "tls", "")).isEqualTo("1045");
+    } finally {
+      logger.detachAppender(log);
+    }
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .anyMatch(line -> line.contains("tess") && line.contains("requires TLS"));
   }
 
   @Test
