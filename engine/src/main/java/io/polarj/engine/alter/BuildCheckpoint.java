@@ -10,7 +10,7 @@ public interface BuildCheckpoint {
   /** The state that an earlier attempt has left. */
   Optional<BuildState> inherited();
 
-  /** Replaces the state. Its snapshots are kept, and a file that it no longer has is removed. */
+  /** Durably replaces the state. Its snapshots are kept, and a file that it lacks is removed. */
   void save(BuildState state);
 
   /** Creates the tablespace for the runs. */

@@ -39,9 +39,6 @@ public final class OnlineBuild implements AutoCloseable {
   /** Bounds the number of runs, and the cost of the checkpoints. */
   private static final int MAX_STAGES = 64;
 
-  /** What a record is assumed to take when a stage of the merge is sized. */
-  private static final int RECORD_BYTES = 64;
-
   /**
    * The services that a build uses.
    *
@@ -137,7 +134,7 @@ public final class OnlineBuild implements AutoCloseable {
         catchUp(space);
       }
       while (runs.mergingTree() < loaders.size()) {
-        mergeStage(Math.max(totalRows() / MAX_STAGES, space.stageBytes() / RECORD_BYTES), threads);
+        mergeStage(space, threads);
         catchUp(space);
       }
       if (inherited.isPresent()) {
@@ -187,21 +184,24 @@ public final class OnlineBuild implements AutoCloseable {
     }
   }
 
-  private void mergeStage(long maxRecords, BuildThreads threads) {
+  private void mergeStage(SortSpace space, BuildThreads threads) {
     int tree = runs.mergingTree();
     long total = totalRows();
     progress.resume(
         "building indexes", total * loaders.size(), total * tree + runs.mergedRecords());
     TreeLoader loader = loaders.get(tree);
     runs.mergedUpTo(loader.continueAtEnd()); // An interrupted stage has appended more.
+    RunMerge merge = new RunMerge(runs.unmerged(), threads, progress);
     boolean complete =
-        new RunMerge(runs.unmerged(), threads, progress)
-            .drain(maxRecords, (key, value) -> appendOrInsert(tree, key, value));
+        merge.drain(
+            total / MAX_STAGES,
+            space.stageBytes(),
+            (key, value) -> appendOrInsert(tree, key, value));
     runs.mergedUpTo(loader.continueAtEnd());
     if (complete) {
       runs.treeIsMerged();
     } else {
-      runs.stageIsMerged(maxRecords);
+      runs.stageIsMerged(merge.passedRecords());
     }
   }
 

@@ -36,6 +36,8 @@ final class RunMerge {
   private final List<Run> runs;
   private final BuildThreads threads;
   private final BuildProgress progress;
+  private long passedRecords;
+  private long passedBytes;
 
   /** A worker opens each run, which may take long. */
   RunMerge(List<Supplier<Iterator<Entry>>> sorted, BuildThreads threads, BuildProgress progress) {
@@ -46,23 +48,28 @@ final class RunMerge {
 
   /**
    * Passes on the records in order, each as one step of progress. Returns false if it has stopped
-   * before their end, after at least {@code maxRecords}.
+   * before their end, after at least so many records and bytes.
    */
-  boolean drain(long maxRecords, BiConsumer<byte[], byte[]> sink) {
+  boolean drain(long minRecords, long minBytes, BiConsumer<byte[], byte[]> sink) {
     List<Entry> merged = List.of();
-    long passed = 0;
     do {
       List<Entry> ready = merged;
       threads.forEach(runs, Run::fill, () -> pass(ready, sink));
-      passed += ready.size();
       merged = takeLowest();
-    } while (!merged.isEmpty() && passed < maxRecords);
+    } while (!merged.isEmpty() && (passedRecords < minRecords || passedBytes < minBytes));
     return merged.isEmpty();
+  }
+
+  long passedRecords() {
+    return passedRecords;
   }
 
   private void pass(List<Entry> records, BiConsumer<byte[], byte[]> sink) {
     for (Entry record : records) {
-      sink.accept(record.key, record.value());
+      byte[] value = record.value();
+      sink.accept(record.key, value);
+      passedRecords++;
+      passedBytes += (long) RECORD_OVERHEAD_BYTES + record.key.length + value.length;
       progress.step();
     }
   }

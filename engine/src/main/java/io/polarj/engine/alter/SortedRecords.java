@@ -65,7 +65,7 @@ final class SortedRecords implements AutoCloseable {
   void drain(int tree, BuildTarget.Sink sink) {
     List<ExternalSorter> sorters = all.stream().map(each -> each.get(tree)).toList();
     new RunMerge(sorters.stream().map(SortedRecords::sorted).toList(), threads, progress)
-        .drain(Long.MAX_VALUE, (key, value) -> sink.accept(tree, key, value));
+        .drain(Long.MAX_VALUE, Long.MAX_VALUE, (key, value) -> sink.accept(tree, key, value));
     sorters.forEach(ExternalSorter::close);
   }
 

@@ -203,6 +203,7 @@ final class BuildCheckpoints {
     public void save(BuildState next) {
       rows.put(new BuildRows.Row(sourceId, request, target, newIndexIds, newLeaves, next.encode()));
       keep(next);
+      kernel.redo().flushLocally();
     }
 
     private void keep(BuildState next) {

@@ -65,6 +65,11 @@ public final class RedoLog implements RedoFeed {
     waitDurable(newestLsn());
   }
 
+  /** Like {@link #flush}, but does not wait for standbys. */
+  public void flushLocally() {
+    log.waitDurable(newestLsn(), () -> false);
+  }
+
   /** The end of all reserved redo, durable or not. */
   public long newestLsn() {
     return log.newestLsn();

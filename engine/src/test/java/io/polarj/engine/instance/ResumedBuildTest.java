@@ -4,6 +4,7 @@ import static io.polarj.engine.instance.Fixture.SCHEMA;
 import static io.polarj.engine.instance.Fixture.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.INTEGER;
 
 import io.polarj.engine.api.Engine;
 import io.polarj.engine.api.TableChange;
@@ -232,7 +233,21 @@ class ResumedBuildTest {
     Ledger ledger = new Ledger(engine, true, ROWS, 1);
     attempt(Change.ADD_INDEXES, ledger, state -> state.contains(MERGING) && percent(state) > 27);
 
-    assertThat(percents(Change.ADD_INDEXES, MERGING).getFirst()).isGreaterThan(20);
+    assertThat(percents(Change.ADD_INDEXES, MERGING).getFirst()).isGreaterThan(10);
+  }
+
+  @Test
+  void progressContinuesWithinTheRowsOfAMove() {
+    Ledger ledger = new Ledger(engine, true, ROWS, 1);
+    Function<Engine, TableChange> move = it -> Ledger.repartitioned(plainCopy(it), 3);
+    attempt(move, ledger, state -> state.contains(MERGING) && percent(state) > 30);
+    List<String> states = new ArrayList<>();
+
+    alter(move, states::add);
+
+    assertThat(states.stream().filter(it -> it.contains(MERGING)).map(it -> percent(it)))
+        .first(INTEGER)
+        .isGreaterThan(15);
   }
 
   @Test
