@@ -35,10 +35,10 @@ final class NodeLayout {
   static final int CHILD_BYTES = 4;
   static final int CAPACITY = PAGE_BYTES - BODY;
 
-  /** The maximum lengths of a key and of a value that is stored in the leaf. */
   /** The longest key of an index, and the position that a build puts before it in its runs. */
   static final int MAX_KEY = 3072 + Character.BYTES;
 
+  /** The longest value that is stored in the leaf. */
   static final int MAX_INLINE = 4000;
 
   private NodeLayout() {}
