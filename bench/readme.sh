@@ -56,3 +56,19 @@ for workload in write_only read_write point_select; do row "sysbench $workload" 
 row 'write_only on five times the buffer pool' large write_only
 row TPC-C tpmc tpcc
 echo "| TPC-H | | | $(cell tpch.md 4 'total ') |"
+
+# Under point_select, sysbench does the same work for every server. Its CPU time therefore shows
+# whether the machine kept its speed, which other guests of a host can halve.
+for server in mariadb galera processes; do
+  echo "$server $(cell small/report.md 3 "$server +\| \(client\)")"
+done | awk -v directory="$directory" '
+  { times = times separator $1 " " $2; separator = ", " }
+  NR == 1 || $2 < least { least = $2 }
+  $2 > most { most = $2 }
+  END {
+    print "\nCPU time of the client per point_select, in us: " times
+    if (most <= least * 4 / 3) exit
+    print "The machine changed its speed between the servers, so the ratios are not valid." >"/dev/stderr"
+    print "Delete the .done files of the slow servers in " directory ", and repeat the command." >"/dev/stderr"
+    exit 1
+  }'
