@@ -287,7 +287,7 @@ public final class BTree implements IndexStore {
     return TreeCursor.ofPart(tree, search, bounds.low(), bounds.high(), bytes);
   }
 
-  /** Estimates the number of records in a range with two dives. Exact within one leaf. */
+  /** Estimates the number of records in a range with a few dives. Exact within two leaves. */
   @Override
   public long estimate(byte[] low, byte[] high) {
     return new TreeEstimate(tree, search).records(low, high);

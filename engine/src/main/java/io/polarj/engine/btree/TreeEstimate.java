@@ -3,15 +3,31 @@ package io.polarj.engine.btree;
 import io.polarj.engine.mtr.Latch;
 import io.polarj.engine.mtr.PageRef;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
- * Estimates the number of records in a range from two dives, one to each bound. The slots between
- * the two paths are counted and multiplied by the estimated size of their subtrees. Stateless.
+ * Estimates the number of records in a range. A dive to each bound counts the subtrees between the
+ * two paths, and a few dives into those subtrees estimate their size. The pages on the paths
+ * themselves are no sample: inserts begin new pages, and purge empties old ones, at the ends of a
+ * range. Stateless.
  */
 final class TreeEstimate {
+  private static final int INNER_DIVES = 3;
+
   /** A page on a dive: the slot taken, or in a leaf the bound's position, and the slot count. */
-  record Dive(long pageId, int slot, int count) {}
+  private record Step(long pageId, int slot, int count) {}
+
+  /** Adjacent subtrees within the range, which are children of the path's page at that depth. */
+  private record Run(List<Step> path, int depth, int firstSlot, int subtrees) {}
+
+  private interface Route {
+    int slot(PageRef node, int depth);
+  }
+
+  private static final Comparator<Run> BY_SIZE =
+      Comparator.comparingInt(Run::depth).reversed().thenComparingInt(Run::subtrees);
 
   private final TreeContext tree;
   private final TreeSearch search;
@@ -22,68 +38,97 @@ final class TreeEstimate {
   }
 
   long records(byte[] low, byte[] high) {
-    List<Dive> left;
-    List<Dive> right;
     long stamp = tree.latch().readLock();
     try {
+      List<Step> left;
+      List<Step> right;
       do {
-        left = dive(low, false);
-        right = dive(high, true);
+        left = dive((node, _) -> low == null ? 0 : slotOf(node, low));
+        right = dive((node, _) -> high == null ? lastSlot(node) : slotOf(node, high));
       } while (left.size() != right.size()); // A replica's latch does not fix the height.
+      return between(left, right);
     } finally {
       tree.latch().unlockRead(stamp);
     }
-    int depth = 0;
-    while (depth < left.size() && left.get(depth).pageId() == right.get(depth).pageId()) {
-      if (left.get(depth).slot() != right.get(depth).slot()) {
-        break;
-      }
-      depth++;
+  }
+
+  private static int slotOf(PageRef node, byte[] key) {
+    return NodeLayout.level(node) == 0
+        ? NodeSearch.lowerBound(node, key)
+        : NodeSearch.childSlot(node, key);
+  }
+
+  private static int lastSlot(PageRef node) {
+    return NodeLayout.count(node) - (NodeLayout.level(node) == 0 ? 0 : 1);
+  }
+
+  private long between(List<Step> left, List<Step> right) {
+    int leaf = left.size() - 1;
+    int fork = 0;
+    while (fork < leaf
+        && left.get(fork).pageId() == right.get(fork).pageId()
+        && left.get(fork).slot() == right.get(fork).slot()) {
+      fork++;
     }
-    if (depth == left.size()) {
+    int distance = right.get(fork).slot() - left.get(fork).slot();
+    if (fork == leaf || distance <= 0) {
+      return Math.max(0, distance);
+    }
+    List<Run> runs = new ArrayList<>();
+    runs.add(new Run(left, fork, left.get(fork).slot() + 1, distance - 1));
+    for (int depth = fork + 1; depth < leaf; depth++) {
+      int next = left.get(depth).slot() + 1;
+      runs.add(new Run(left, depth, next, left.get(depth).count() - next));
+      runs.add(new Run(right, depth, 0, right.get(depth).slot()));
+    }
+    runs.removeIf(run -> run.subtrees() == 0);
+    return left.getLast().count() - left.getLast().slot() + right.getLast().slot() + within(runs);
+  }
+
+  /** The dives into the largest run pass every level that the other runs have. */
+  private long within(List<Run> runs) {
+    if (runs.isEmpty()) {
       return 0;
     }
-    if (depth == left.size() - 1) {
-      return Math.max(0, right.get(depth).slot() - left.get(depth).slot());
-    }
-    return between(left, right, depth);
-  }
-
-  /** {@code depth} is that of the last page that both dives share. */
-  private static long between(List<Dive> left, List<Dive> right, int depth) {
+    Run largest = Collections.max(runs, BY_SIZE);
+    int dives = Math.min(INNER_DIVES, largest.subtrees());
     double records = 0;
-    double perChild = 1;
-    for (int i = left.size() - 1; i > depth; i--) {
-      Dive a = left.get(i);
-      Dive b = right.get(i);
-      boolean leaf = i == left.size() - 1;
-      // The children on the paths are counted at their own level.
-      records += (a.count() - a.slot() - (leaf ? 0 : 1)) * perChild + b.slot() * perChild;
-      perChild *= Math.max(1, (a.count() + b.count()) / 2.0);
+    for (int i = 0; i < dives; i++) {
+      List<Step> sample = diveInto(largest, (int) ((i + 0.5) * largest.subtrees() / dives));
+      for (Run run : runs) {
+        records +=
+            sample.stream()
+                .skip(run.depth() + 1)
+                .mapToDouble(Step::count)
+                .reduce(run.subtrees(), (a, b) -> a * b);
+      }
     }
-    int children = right.get(depth).slot() - left.get(depth).slot() - 1;
-    return children < 0 ? 0 : Math.round(records + children * perChild);
+    return Math.round(records / dives);
   }
 
-  private List<Dive> dive(byte[] key, boolean toEnd) {
+  /** Dives to the middle of a subtree. A page may have lost slots since the run was counted. */
+  private List<Step> diveInto(Run run, int subtree) {
+    return dive((node, depth) -> {
+      if (depth > run.depth()) {
+        return NodeLayout.count(node) / 2;
+      }
+      int slot = depth == run.depth() ? run.firstSlot() + subtree : run.path().get(depth).slot();
+      return Math.min(slot, lastSlot(node));
+    });
+  }
+
+  private List<Step> dive(Route route) {
     return tree.mtrs()
         .read(mtr -> {
-          List<Dive> dives = new ArrayList<>();
+          List<Step> path = new ArrayList<>();
           PageRef node = mtr.fix(tree.root(), Latch.SHARED);
           int level = NodeLayout.level(node);
           search.check(node, level);
           while (true) {
-            int count = NodeLayout.count(node);
-            int slot;
-            if (key == null) {
-              slot = toEnd ? count - (level == 0 ? 0 : 1) : 0;
-            } else {
-              slot =
-                  level == 0 ? NodeSearch.lowerBound(node, key) : NodeSearch.childSlot(node, key);
-            }
-            dives.add(new Dive(node.pageId(), slot, count));
+            int slot = route.slot(node, path.size());
+            path.add(new Step(node.pageId(), slot, NodeLayout.count(node)));
             if (level == 0) {
-              return dives;
+              return path;
             }
             PageRef child = mtr.fix(tree.page(NodeLayout.child(node, slot)), Latch.SHARED);
             mtr.release(node);

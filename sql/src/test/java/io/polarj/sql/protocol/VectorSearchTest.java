@@ -144,11 +144,11 @@ class VectorSearchTest {
     assertThat(retrainings).isEqualTo(2);
 
     firstTopic = 1000;
-    growTo(33_000);
+    growTo(36_000);
     assertThat(recall("TRUE")).isGreaterThan(0.95);
     assertThat(retrain()).as("the new rows share a few cells").isEqualTo(1);
     assertThat(recall("TRUE")).isGreaterThan(0.95);
-    growTo(33_100);
+    growTo(36_100);
     assertThat(retrain()).isZero();
     assertThat(server.engine.diagnostics().check()).isEmpty();
   }
@@ -158,6 +158,7 @@ class VectorSearchTest {
     create("InnoDB");
     growTo(3000);
     sql.run("UPDATE t SET v = " + vector());
+    server.engine.diagnostics().purgeNow();
     assertThat(retrain()).isEqualTo(1);
     sql.run("DELETE FROM t WHERE id = 0");
     assertThat(retrain()).isZero();
