@@ -85,7 +85,8 @@ final class HeapGuardTest implements Heap, Clock {
       return allocate(percent, false);
     }
 
-    private Statement allocate(int percent, boolean keep) {
+    /** Excludes {@link #end}, because a statement that has ended allocates no more. */
+    private synchronized Statement allocate(int percent, boolean keep) {
       try {
         for (int i = 0; i < percent; i++) {
           allocated += PERCENT;
