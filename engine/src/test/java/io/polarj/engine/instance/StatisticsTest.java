@@ -104,12 +104,11 @@ class StatisticsTest {
   @Test
   void deletingMoreRowsThanARestartEstimatedLeavesAUsableCount() throws Exception {
     long rows = 4000;
-    load(0, rows, 7, 300);
-    // A last leaf with one row halves the estimate.
-    while (estimate(table -> table.rangeEstimate(table().primary(), KeyRange.ALL)) > rows * 0.55) {
-      assertThat(rows).isLessThan(4100);
-      load(rows, ++rows, 7, 300);
-    }
+    // The short rows fill so few leaves that the estimate's dives miss them.
+    load(0, 2500, 7, 0);
+    load(2500, rows, 7, 600);
+    assertThat(estimate(table -> table.rangeEstimate(table().primary(), KeyRange.ALL)))
+        .isLessThan(2500);
     assertThat(analyze().rows()).isNotEqualTo(rows);
     assertThat(estimate(Table::rowCountEstimate)).as("an exact count is kept").isEqualTo(rows);
     primary.close();

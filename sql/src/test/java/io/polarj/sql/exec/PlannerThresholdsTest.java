@@ -94,10 +94,10 @@ final class PlannerThresholdsTest {
         visible(
             "AggregatePlanner.MAX_LOOKUP_FACTOR",
             "SUM(fare) FROM trip6000 WHERE id < ? GROUP BY rider",
-            1500,
             2000,
             2700,
-            3600),
+            3600,
+            4800),
         visible(
             "AggregatePlanner.NEGLIGIBLE_COST", "SUM(fare) FROM trip? GROUP BY rider", 6000, 9000),
         visible(
