@@ -43,17 +43,25 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A simulated program: two threads increment counters on a primary engine, and a third reads them
- * on a replica. It runs as many seeds as its plan has rounds, and its verdict lists their hashes.
+ * on a replica. Each increment also inserts wide rows, which move its counter to another leaf. The
+ * program runs as many seeds as its plan has rounds, and its verdict lists their hashes.
  */
 @NullMarked
 final class EngineAndReplica {
   private static final Address PRIMARY = new Address("primary", 1);
   private static final int ROWS = 4;
   private static final int TRANSACTIONS = 10;
+  private static final int WIDE_ROWS = 3;
+  private static final int WIDTH = 3000;
+  private static final long PAUSE_NANOS = 3_000_000;
+
+  /** The distance between the keys of two counters. The wide rows lie in between. */
+  private static final long SPACING = 1000;
 
   private final SimOs os;
   private final Path directory;
@@ -122,12 +130,17 @@ final class EngineAndReplica {
             0,
             "s",
             "t",
-            List.of(ColumnDef.of("id", number, false), ColumnDef.of("n", number, false)),
+            List.of(
+                ColumnDef.of("id", number, false),
+                ColumnDef.of("n", number, false),
+                ColumnDef.of("padding", ColumnType.varchar(WIDTH), false)),
             List.of(new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(0, 0)))),
             Map.of("ENGINE", "InnoDB")));
     Transaction transaction = begin(engine);
     for (long id = 0; id < ROWS; id++) {
-      engine.openTable(transaction, "s", "t").insert(transaction, new Object[] {id, 0L});
+      engine
+          .openTable(transaction, "s", "t")
+          .insert(transaction, new Object[] {id * SPACING, 0L, ""});
     }
     transaction.commit();
     return engine;
@@ -154,10 +167,16 @@ final class EngineAndReplica {
     for (int i = 0; i < TRANSACTIONS; i++) {
       Transaction transaction = begin(engine);
       Table table = engine.openTable(transaction, "s", "t");
-      long id = ThreadLocalRandom.current().nextLong(ROWS);
+      long id = ThreadLocalRandom.current().nextLong(ROWS) * SPACING;
       Row row = get(transaction, table, id, ReadMode.FOR_UPDATE);
-      table.update(transaction, row, new Object[] {id, (Long) row.get(1) + 1});
+      long count = (Long) row.get(1) + 1;
+      table.update(transaction, row, new Object[] {id, count, ""});
+      for (int wide = 0; wide < WIDE_ROWS; wide++) {
+        long before = id - SPACING + count * WIDE_ROWS + wide;
+        table.insert(transaction, new Object[] {before, 0L, "x".repeat(WIDTH)});
+      }
       transaction.commit();
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
@@ -170,7 +189,7 @@ final class EngineAndReplica {
       Table table = engine.openTable(transaction, "s", "t");
       sum = 0;
       for (long id = 0; id < ROWS; id++) {
-        sum += (Long) get(transaction, table, id, ReadMode.SNAPSHOT).get(1);
+        sum += (Long) get(transaction, table, id * SPACING, ReadMode.SNAPSHOT).get(1);
       }
       transaction.commit();
       os.scheduler().trace(sum);
@@ -178,7 +197,11 @@ final class EngineAndReplica {
   }
 
   private static Row get(Transaction transaction, Table table, long id, ReadMode mode) {
-    return table.get(transaction, table.def().primary(), new Object[] {id}, mode);
+    Row row = table.get(transaction, table.def().primary(), new Object[] {id}, mode);
+    if (row == null) {
+      throw new AssertionError("R4: a descent has missed the counter " + id);
+    }
+    return row;
   }
 
   private static Transaction begin(Engine engine) {

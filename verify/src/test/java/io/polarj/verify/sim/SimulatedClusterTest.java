@@ -90,6 +90,14 @@ class SimulatedClusterTest {
     assertThat(run(EngineAndReplica.class, plan(1, 50))).isEqualTo(first);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 101, 201})
+  void anyFiftySeedsDetectAReaderThatCombinesPagesAcrossASplit(long first) throws Exception {
+    Plan plan = new Plan(first, 50, List.of(), Layout.SINGLE, Mutant.NO_OUTDATED_CHECK);
+    assertThat(jvms.run(EngineAndReplica.class, plan, false, _ -> {}).line())
+        .contains("R4: a descent has missed the counter");
+  }
+
   @Test
   void processesAndSocketsFailAsRealOnesAndEscapesFailTheRun() throws Exception {
     List<String> output = new ArrayList<>();
@@ -175,7 +183,6 @@ class SimulatedClusterTest {
     "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4, SINGLE",
     "NO_CARRIED_LOCKS, SWITCHOVER, 4, SINGLE",
     "NO_SWEEP, KILL, 40, SINGLE",
-    "NO_OUTDATED_CHECK, CLOCK_JUMP, 40, SINGLE",
     "HELD_UNDO_DELAYS, KILL, 2, SINGLE",
     "NO_BUILD_SNAPSHOT, KILL, 40, SINGLE",
     "NO_STANDBY_WAIT, KILL, 1, STANDBY",
