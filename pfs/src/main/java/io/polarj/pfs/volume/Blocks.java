@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -52,6 +53,11 @@ final class Blocks {
   /** Whether some free blocks may still occupy space on the device. */
   private boolean undiscarded;
 
+  private final boolean drainedAtMount;
+
+  /** Reads the files that hide free blocks, or is null if all are known. */
+  private volatile Names.Refresh findFree;
+
   private volatile JournalWriter journal;
 
   /**
@@ -71,6 +77,7 @@ final class Blocks {
     this.layout = layout;
     this.growth = growth;
     this.map = map;
+    this.drainedAtMount = drained;
     this.quarantine = new BlockQuarantine(loop, quarantineNanos, this::discard);
     if (!drained) {
       addToQuarantine(map.takeUsed());
@@ -95,7 +102,40 @@ final class Blocks {
   /** Whether all free blocks have left quarantine and have been discarded. */
   boolean drained() {
     synchronized (map) {
-      return pending == 0 && !undiscarded;
+      return pending == 0 && !undiscarded && (drainedAtMount || findFree == null);
+    }
+  }
+
+  /**
+   * Some blocks that the map has as used are free. The action reports them to {@link #foundFree}.
+   */
+  void hasMoreFree(Names.Refresh action) {
+    findFree = action;
+  }
+
+  void foundFree(List<Run> runs) {
+    if (drainedAtMount) {
+      synchronized (map) {
+        runs.forEach(run -> map.release(run.block(), run.count()));
+        map.notifyAll();
+      }
+    } else {
+      addToQuarantine(runs);
+    }
+    findFree = null;
+  }
+
+  int usedEnd() {
+    synchronized (map) {
+      return map.usedEnd();
+    }
+  }
+
+  /** Makes {@link #free} count every free block. */
+  void findAllFree() throws IOException {
+    Names.Refresh search = findFree;
+    if (search != null) {
+      search.run();
     }
   }
 
@@ -159,16 +199,30 @@ final class Blocks {
     boolean grew = true;
     while (true) {
       int before = total();
+      Names.Refresh search = findFree;
       try {
         return reserveKnown(wanted);
       } catch (PfsException full) {
         if (full.errno() != Errno.ENOSPC || !grew) {
           throw full;
         }
-        growth.growFor((long) wanted * layout.blockBytes());
-        grew = total() > before;
+        if (search == null) {
+          growth.growFor((long) wanted * layout.blockBytes());
+          grew = total() > before;
+        } else {
+          search.run();
+        }
       }
     }
+  }
+
+  /** Reserves the wanted number of blocks, and keeps only their longest run. */
+  Run reserveLongestRun(int wanted) throws IOException {
+    List<Run> runs = new ArrayList<>(reserve(wanted));
+    Run longest = runs.stream().max(Comparator.comparingInt(Run::count)).orElseThrow();
+    runs.remove(longest);
+    releaseRuns(runs);
+    return longest;
   }
 
   private int total() {

@@ -65,7 +65,7 @@ final class JournalFollower {
       metadata.inJournal(journal.data());
       metadata.replace(loaded.namespace(), null);
     }
-    if (keepsSpare && spare == null) {
+    if (keepsSpare && spare == null && metadata.isComplete()) {
       try {
         spare = metadata.withReadLock(now -> WriterMetadata.copyOf(now, anchor.version()));
       } catch (PfsException e) {
@@ -74,9 +74,13 @@ final class JournalFollower {
     }
   }
 
-  /** From the next poll on, keeps a copy of the metadata for {@link #handOver}. Thread-safe. */
+  /** Keeps a copy of the metadata for {@link #handOver}, once all is read. Thread-safe. */
   void keepSpare() {
     keepsSpare = true;
+  }
+
+  boolean keepsSpare() {
+    return keepsSpare;
   }
 
   /** Readers do not depend on the copy, and a writer reports the same damage when it mounts. */

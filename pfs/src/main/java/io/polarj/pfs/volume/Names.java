@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Path resolution and directory operations on a mounted volume. */
 final class Names {
-  /** Catches up with the writer, which a read-only mount does when a name is not found. */
+  /** Brings the metadata up to date, as a read-only mount does when a name is not found. */
   interface Refresh {
     void run() throws IOException;
   }
@@ -58,7 +58,7 @@ final class Names {
       if (!at.directory()) {
         throw new PfsException(Errno.ENOTDIR, path.text());
       }
-      InodeState.Child child = at.children().get(path.names().get(i));
+      InodeState.Child child = namespace.child(at, path.names().get(i));
       at = child == null ? null : namespace.inode(child.inode());
       if (at == null) {
         return null;
@@ -123,7 +123,7 @@ final class Names {
     while (at != null) {
       newest = Math.max(newest, at.changedBy());
       boolean leads = at.directory() && step < path.names().size();
-      InodeState.Child next = leads ? at.children().get(path.names().get(step)) : null;
+      InodeState.Child next = leads ? namespace.child(at, path.names().get(step)) : null;
       at = next == null ? null : namespace.inode(next.inode());
       step++;
     }
@@ -179,9 +179,11 @@ final class Names {
               if (!directory.directory()) {
                 throw new PfsException(Errno.ENOTDIR, name.text());
               }
-              List<FileStat> entries = new ArrayList<>(directory.children().size());
-              for (Map.Entry<String, InodeState.Child> child : directory.children().entrySet()) {
-                InodeState inode = now.inode(child.getValue().inode());
+              Map<String, InodeState.Child> children = now.children(directory);
+              now.requireFiles(children.values().stream().map(InodeState.Child::inode));
+              List<FileStat> entries = new ArrayList<>(children.size());
+              for (Map.Entry<String, InodeState.Child> child : children.entrySet()) {
+                InodeState inode = now.knownInode(child.getValue().inode());
                 if (inode != null) {
                   entries.add(statOf(child.getKey(), inode));
                   newest[0] = Math.max(newest[0], inode.changedBy());
@@ -236,6 +238,7 @@ final class Names {
 
   private Opened openOrCreate(PathName name, Set<OpenMode> modes, Access access)
       throws IOException {
+    metadata.checkWritable(name.text()).index().growIfDue();
     Opened[] result = new Opened[1];
     VolumeMetadata.Mutation open =
         now -> {
@@ -332,7 +335,7 @@ final class Names {
           if (!directory.directory()) {
             throw new PfsException(Errno.ENOTDIR, name.text());
           }
-          if (!directory.children().isEmpty()) {
+          if (!now.children(directory).isEmpty()) {
             throw new PfsException(Errno.ENOTEMPTY, name.text());
           }
           Change change = new Change(now);
@@ -406,7 +409,7 @@ final class Names {
           if (now.isWithin(targetParent, moved)) {
             throw new PfsException(Errno.EINVAL, target.text() + " lies inside " + source.text());
           }
-          checkReplaceable(moved, replaced, target.text());
+          checkReplaceable(now, moved, replaced, target.text());
           Change change = new Change(now);
           long millis = metadata.nowMillis();
           if (replaced != null) {
@@ -423,8 +426,8 @@ final class Names {
         });
   }
 
-  private static void checkReplaceable(InodeState moved, InodeState replaced, String to)
-      throws PfsException {
+  private static void checkReplaceable(
+      Namespace now, InodeState moved, InodeState replaced, String to) throws PfsException {
     if (replaced == null) {
       return;
     }
@@ -434,7 +437,7 @@ final class Names {
     if (!replaced.directory() && moved.directory()) {
       throw new PfsException(Errno.ENOTDIR, to);
     }
-    if (replaced.directory() && !replaced.children().isEmpty()) {
+    if (replaced.directory() && !now.children(replaced).isEmpty()) {
       throw new PfsException(Errno.ENOTEMPTY, to);
     }
   }

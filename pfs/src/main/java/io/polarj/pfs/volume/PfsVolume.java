@@ -11,12 +11,9 @@ import io.polarj.pfs.file.OpenMode;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.file.PolarFile;
 import io.polarj.pfs.file.SpaceStat;
-import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.fsck.Salvage;
-import io.polarj.pfs.volume.journal.DataImages;
-import io.polarj.pfs.volume.journal.JournalWriter;
 import io.polarj.pfs.volume.lock.VolumeLock;
 import io.polarj.pfs.volume.meta.BlockMap;
 import io.polarj.pfs.volume.meta.Namespace;
@@ -49,6 +46,7 @@ public final class PfsVolume implements FileSystem {
 
   private final DeviceIo io;
   private final Clock clock;
+  private final long mountedNanos;
   private final long quarantineNanos;
   private final VolumeLayout layout;
   private final VolumeMetadata metadata;
@@ -76,9 +74,10 @@ public final class PfsVolume implements FileSystem {
       DeviceIo io, Clock clock, long quarantineNanos, SuperBlock superBlock, Namespace namespace) {
     this.io = io;
     this.clock = clock;
+    this.mountedNanos = clock.nanoTime();
     this.quarantineNanos = quarantineNanos;
     this.layout = superBlock.layout();
-    this.metadata = new VolumeMetadata(namespace, io.device()::restores, clock);
+    this.metadata = new VolumeMetadata(namespace, io, this::refresh, clock);
     this.names = new Names(metadata, layout, this::refresh);
     this.growth = new Growth(io.device(), layout, metadata);
   }
@@ -87,7 +86,7 @@ public final class PfsVolume implements FileSystem {
   public static PfsVolume mountReadOnly(VolumeDevice device, Clock clock) throws IOException {
     DeviceIo io = new DeviceIo(device);
     long begun = clock.nanoTime();
-    VolumeLoader.Loaded loaded = new VolumeLoader(io).load();
+    VolumeLoader.Loaded loaded = new VolumeLoader(io).loadLazily();
     PfsVolume volume =
         new PfsVolume(
             io, clock, BlockQuarantine.QUARANTINE_NANOS, loaded.superBlock(), loaded.namespace());
@@ -133,7 +132,7 @@ public final class PfsVolume implements FileSystem {
       VolumeDevice device, VolumeLock lock, Clock clock, long quarantineNanos) throws IOException {
     DeviceIo io = new DeviceIo(device);
     checkOwned(device, lock);
-    VolumeLoader.Loaded loaded = new VolumeLoader(io).load();
+    VolumeLoader.Loaded loaded = new VolumeLoader(io).loadLazily();
     PfsVolume volume =
         new PfsVolume(io, clock, quarantineNanos, loaded.superBlock(), loaded.namespace());
     volume.own(loaded, lock);
@@ -141,8 +140,8 @@ public final class PfsVolume implements FileSystem {
   }
 
   /**
-   * Makes this read-only mount keep a second copy of the metadata from its next poll on, until
-   * {@link #mountSuccessor} uses it. Does not block.
+   * Makes this read-only mount read all metadata and keep a second copy of it, until {@link
+   * #mountSuccessor} uses it. Does not block.
    */
   public void prepareSuccessor() {
     JournalFollower following = follower;
@@ -154,8 +153,7 @@ public final class PfsVolume implements FileSystem {
 
   /**
    * Like {@link #mountReadWrite}, for another device of this read-only mount's volume. After {@link
-   * #prepareSuccessor}, the time does not depend on the number of files. This mount remains a
-   * reader.
+   * #prepareSuccessor}, it reads only the journal. This mount remains a reader.
    */
   public PfsVolume mountSuccessor(VolumeDevice device, VolumeLock lock) throws IOException {
     return mountSuccessor(device, lock, BlockQuarantine.QUARANTINE_NANOS);
@@ -229,49 +227,25 @@ public final class PfsVolume implements FileSystem {
     return now;
   }
 
-  /** Becomes the writer, starting from the end of the loaded journal. */
   private void own(VolumeLoader.Loaded loaded, VolumeLock lock) throws IOException {
     own(loaded, WriterMetadata.of(loaded.namespace(), loaded.slots()).blocks(), lock);
   }
 
-  private void own(VolumeLoader.Loaded loaded, BlockMap map, VolumeLock lock) throws IOException {
-    map.startAt(loaded.anchor().highWaterMark());
-    Mkfs.upgrade(io, loaded.superBlock());
-    loaded.journal().data().place(io);
-    Blocks blocks =
-        new Blocks(io, layout, growth, map, drained(loaded, lock), lock.loop(), quarantineNanos);
-    JournalWriter journal =
-        new JournalWriter(
-            io,
-            loaded.superBlock(),
-            loaded.slots(),
-            loaded.anchor(),
-            lock.epoch(),
-            loaded.journal().nextBatch(),
-            loaded.journal().nextSector(),
-            blocks::highWaterLimit);
-    blocks.journal(journal);
-    journal.whenWritten(() -> whenChanged.run());
-    loaded.namespace().generation(loaded.slots().generation());
-    journal.checkpoint();
-    if (loaded.journal().data() != DataImages.NONE) {
-      journal.addBatch(); // allows overwrites of that data, whichever anchor a later mount reads
-    }
-    metadata.own(loaded.namespace(), new VolumeMetadata.Writer(journal, blocks, lock));
+  /** Becomes the writer, starting from the end of the loaded journal. */
+  private void own(VolumeLoader.Loaded loaded, BlockMap claimed, VolumeLock lock)
+      throws IOException {
+    VolumeMetadata.Writer writer =
+        new WriterStart(io, loaded, lock, metadata.slotLoader())
+            .run(claimed, growth, quarantineNanos);
+    writer.journal().whenWritten(() -> whenChanged.run());
+    metadata.own(loaded.namespace(), writer);
     follower = null;
-    blocks.start();
+    writer.blocks().start();
     growth.follow();
-  }
-
-  /**
-   * Whether the previous mount left no block in quarantine. Consecutive epochs prove that no other
-   * writer, and hence no restore, came in between.
-   */
-  private static boolean drained(VolumeLoader.Loaded loaded, VolumeLock lock) {
-    Anchor last = loaded.anchor();
-    return last.drained()
-        && loaded.journal().nextBatch() == last.firstBatch()
-        && lock.epoch() == last.epoch() + 1;
+    writer.index().growIfDue();
+    if (!metadata.isComplete()) {
+      lock.loop().schedule(SlotLoader.DELAY.toNanos(), metadata.slotLoader()::loadAllInBackground);
+    }
   }
 
   /**
@@ -341,6 +315,9 @@ public final class PfsVolume implements FileSystem {
       }
       long begun = clock.nanoTime();
       following.follow();
+      if (following.keepsSpare() && begun - mountedNanos >= SlotLoader.DELAY.toNanos()) {
+        metadata.slotLoader().loadAllInBackground();
+      }
       if (metadata.volumeBytes() > io.device().size()) {
         VolumeLocks.await(io.device().refreshSize());
       }

@@ -9,8 +9,6 @@ import io.polarj.pfs.volume.meta.BlockMap.Run;
 import io.polarj.pfs.volume.meta.Change;
 import io.polarj.pfs.volume.meta.Namespace;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -43,6 +41,7 @@ final class SlotGrowth {
     }
     VolumeLayout layout = metadata.withReadLock(Namespace::layout);
     long slots = (long) had * MetadataObject.BYTES;
+    blocks.findAllFree(); // Object 0 can list only a few areas, so each must be large.
     long max = Math.max(1, blocks.free() / FREE_DIVISOR);
     Run run =
         take(what, blocks, (int) Math.clamp(slots / SLOTS_DIVISOR / layout.blockBytes(), 1, max));
@@ -61,18 +60,12 @@ final class SlotGrowth {
         });
   }
 
-  /** Reserves the wanted number of blocks, and keeps only their longest run. */
   private static Run take(String what, Blocks blocks, int wanted) throws IOException {
-    List<Run> runs;
     try {
-      runs = new ArrayList<>(blocks.reserve(wanted));
+      return blocks.reserveLongestRun(wanted);
     } catch (PfsException e) {
       throw e.errno() == Errno.ENOSPC ? full(what, blocks, "no block is free for them", e) : e;
     }
-    Run longest = runs.stream().max(Comparator.comparingInt(Run::count)).orElseThrow();
-    runs.remove(longest);
-    blocks.releaseRuns(runs);
-    return longest;
   }
 
   private static PfsException full(String what, Blocks blocks, String why, PfsException cause) {

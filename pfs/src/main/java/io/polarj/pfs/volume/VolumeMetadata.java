@@ -1,5 +1,6 @@
 package io.polarj.pfs.volume;
 
+import io.polarj.pfs.device.DeviceIo;
 import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.MetadataObject.Extent;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntSupplier;
 
@@ -27,9 +29,9 @@ import java.util.function.IntSupplier;
  */
 final class VolumeMetadata {
   /** The state of a read-write mount, set as a whole when the mount becomes the writer. */
-  record Writer(JournalWriter journal, Blocks blocks, VolumeLock ownership) {}
+  record Writer(JournalWriter journal, Blocks blocks, IndexGrowth index, VolumeLock ownership) {}
 
-  /** A function that runs under the lock. */
+  /** A function that runs under the lock. It runs again after it has met an unread object. */
   @FunctionalInterface
   interface Lookup<T> {
     T in(Namespace namespace) throws PfsException;
@@ -60,10 +62,15 @@ final class VolumeMetadata {
   private volatile boolean isStale;
   private volatile DataImages inJournal = DataImages.NONE;
   private final SlotGrowth slotGrowth = new SlotGrowth(this);
+  private final SlotLoader slotLoader;
 
-  VolumeMetadata(Namespace namespace, IntSupplier restores, Clock clock) {
+  /** Set permanently if a writer finds that the metadata contradicts itself. */
+  private volatile PfsException damage;
+
+  VolumeMetadata(Namespace namespace, DeviceIo io, Names.Refresh followJournal, Clock clock) {
     this.namespace = namespace;
-    this.restores = restores;
+    this.restores = io.device()::restores;
+    this.slotLoader = new SlotLoader(io, this, followJournal);
     this.clock = clock;
   }
 
@@ -74,6 +81,7 @@ final class VolumeMetadata {
    */
   void own(Namespace loaded, Writer becomes) throws IOException {
     try {
+      withReadLock(_ -> loaded.orphans()); // reads them
       JournalWriter.Ticket last = finishInterruptedFrees(loaded, becomes);
       if (last != null) {
         await(becomes, last.number());
@@ -151,6 +159,29 @@ final class VolumeMetadata {
     isStale = true;
   }
 
+  /** Stops using metadata that is inconsistent. A reader loads it again. */
+  void distrust(PfsException cause) {
+    if (writer == null) {
+      markStale();
+    } else {
+      damage = cause;
+    }
+  }
+
+  /** Whether all objects have been read. */
+  boolean isComplete() {
+    lock.readLock().lock();
+    try {
+      return namespace.isComplete();
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  SlotLoader slotLoader() {
+    return slotLoader;
+  }
+
   boolean isStale() {
     return isStale || (!writable && restores() != restores.getAsInt());
   }
@@ -175,6 +206,7 @@ final class VolumeMetadata {
   /** Makes all later operations fail. */
   void close() {
     closed = true;
+    slotLoader.stop();
   }
 
   /** Null on a read-only mount. */
@@ -190,6 +222,10 @@ final class VolumeMetadata {
     if (closed) {
       throw new PfsException(Errno.ENODEV, "the volume is no longer mounted");
     }
+    PfsException cause = damage;
+    if (cause != null) {
+      throw new PfsException(cause.errno(), cause.reason(), cause);
+    }
   }
 
   Writer checkWritable(String path) throws PfsException {
@@ -203,11 +239,21 @@ final class VolumeMetadata {
   }
 
   <T> T withReadLock(Lookup<T> lookup) throws PfsException {
-    lock.readLock().lock();
-    try {
-      return lookup.in(namespace);
-    } finally {
-      lock.readLock().unlock();
+    return under(lock.readLock(), lookup);
+  }
+
+  private <T> T under(Lock held, Lookup<T> lookup) throws PfsException {
+    while (true) {
+      Namespace.UnreadException missing;
+      held.lock();
+      try {
+        return lookup.in(namespace);
+      } catch (Namespace.UnreadException e) {
+        missing = e;
+      } finally {
+        held.unlock();
+      }
+      slotLoader.load(missing);
     }
   }
 
@@ -216,17 +262,12 @@ final class VolumeMetadata {
    * writer's transactions.
    */
   <T> T alter(Lookup<T> alteration) throws PfsException {
-    lock.writeLock().lock();
-    try {
-      return alteration.in(namespace);
-    } finally {
-      lock.writeLock().unlock();
-    }
+    return under(lock.writeLock(), alteration);
   }
 
   /**
-   * Changes metadata and waits until that is durable. Errors name {@code what}. If there is no free
-   * slot, adds slots and runs the mutation again.
+   * Changes metadata and waits until that is durable. Errors name {@code what}. The mutation runs
+   * again if it needs an unread object or a free slot.
    */
   void mutate(String what, Mutation mutation) throws IOException {
     Writer as = checkWritable(what);
@@ -236,6 +277,8 @@ final class VolumeMetadata {
         return;
       } catch (Namespace.OutOfObjectsException e) {
         slotGrowth.add(what, e.objectCount());
+      } catch (Namespace.UnreadException e) {
+        slotLoader.load(e);
       }
     }
   }
@@ -525,7 +568,7 @@ final class VolumeMetadata {
     return alter(now -> {
       JournalWriter.Ticket last = null;
       for (Map.Entry<Long, Long> times : timesByInode.entrySet()) {
-        InodeState inode = now.inode(times.getKey());
+        InodeState inode = now.knownInode(times.getKey());
         if (inode == null) {
           continue;
         }

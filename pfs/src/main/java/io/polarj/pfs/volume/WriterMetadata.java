@@ -28,6 +28,9 @@ record WriterMetadata(Namespace namespace, SlotImages slots, BlockMap blocks) {
     for (InodeState inode : namespace.inodes()) {
       metadata.take("inode " + inode.id(), inode.map().extents());
     }
+    for (MetadataObject part : namespace.unread().parts().toList()) {
+      metadata.take("a file", part.extents());
+    }
     return metadata;
   }
 

@@ -35,6 +35,7 @@ final class SuccessorTest {
   private PfsVolume preparedReader() throws IOException {
     PfsVolume reader = PfsVolume.mountReadOnly(device.reopen(true), SystemClock.INSTANCE);
     reader.prepareSuccessor();
+    reader.metadata().slotLoader().loadAll();
     reader.refresh();
     return reader;
   }

@@ -24,11 +24,11 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param runs how often it is measured; the lowest counts have the least background work
  * @param mayGrowWith what its result or its purpose depends on
- * @param mounts whether it mounts the volume, which reads the metadata of every file but no page
+ * @param listsFiles whether it reads the metadata of every file, although none of its pages
  */
 @NullMarked
 record Operation(
-    String name, int runs, Specimen.Step step, Set<Dimension> mayGrowWith, boolean mounts) {
+    String name, int runs, Specimen.Step step, Set<Dimension> mayGrowWith, boolean listsFiles) {
   private static final int STATEMENT_RUNS = 5;
   private static final int COMMAND_RUNS = 2;
 
@@ -38,7 +38,7 @@ record Operation(
 
   boolean declares(Dimension dimension, Count count) {
     boolean addsFiles = dimension == TABLES || dimension == PARTITIONS;
-    return mayGrowWith.contains(dimension) || (mounts && addsFiles && count != Count.PAGES);
+    return mayGrowWith.contains(dimension) || (listsFiles && addsFiles && count != Count.PAGES);
   }
 
   /** In the order in which they run. A restart ends the idle connections, so it is the last. */
@@ -90,17 +90,17 @@ record Operation(
         command("snapshot", Operation::snapshot),
         command("backup", it -> it.command("backup create --quick"))
             .growingWith(BACKUPS)
-            .mounting(),
+            .listingFiles(),
         command("backup-list", it -> it.command("backup list")).growingWith(BACKUPS),
-        command("clone", Operation::cloneAndPurge).growingWith(ACCOUNTS).mounting(),
+        command("clone", Operation::cloneAndPurge).growingWith(ACCOUNTS),
         new Operation("idle", 1, _ -> Waits.pause(idleTime), Set.of(INSTANCES)),
-        command("add-replica", Operation::addReplica).growingWith(ACCOUNTS, DATA).mounting(),
+        command("add-replica", Operation::addReplica).growingWith(ACCOUNTS, DATA),
         command("switchover", Specimen::switchOver).growingWith(CONNECTIONS),
         new Operation(
             "restart",
             1,
             Specimen::restart,
-            Set.of(DATA, TABLES, PARTITIONS, ACCOUNTS, CONNECTIONS, INSTANCES, SNAPSHOTS)));
+            Set.of(DATA, ACCOUNTS, CONNECTIONS, INSTANCES, SNAPSHOTS)));
   }
 
   private static Operation sql(String name, String... statements) {
@@ -116,10 +116,10 @@ record Operation(
   }
 
   private Operation growingWith(Dimension... dimensions) {
-    return new Operation(name, runs, step, Set.of(dimensions), mounts);
+    return new Operation(name, runs, step, Set.of(dimensions), listsFiles);
   }
 
-  private Operation mounting() {
+  private Operation listingFiles() {
     return new Operation(name, runs, step, mayGrowWith, true);
   }
 

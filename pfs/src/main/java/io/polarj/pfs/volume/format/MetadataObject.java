@@ -107,6 +107,11 @@ public sealed interface MetadataObject {
           id, directory, links, size, modifiedMillis, allExtents, here, access, truncating);
     }
 
+    /** Whether the next read-write mount must free the file, or blocks of it. */
+    public boolean isUnfinished() {
+      return links == 0 || truncating;
+    }
+
     /** Returns a copy that is marked as being truncated. */
     public Inode whileTruncating() {
       return new Inode(

@@ -13,9 +13,9 @@ import java.lang.foreign.MemorySegment;
 
 /**
  * Verifies and repairs a volume's metadata: superblocks, anchors, the Paxos file, the journal,
- * slots, extents, directory entries, link counts and the tree. With {@code data}, it also reads
- * every block of every file, so that the chunks verify their checksums. Verification and repair
- * share their code: repairs are made in memory, and written only when repairing.
+ * slots and their index, extents, directory entries, link counts and the tree. With {@code data},
+ * it also reads every block of every file, so that the chunks verify their checksums. Verification
+ * and repair share their code: repairs are made in memory, and written only when repairing.
  */
 public final class Fsck {
   private static final int PIECE_BYTES = 1 << 20;
@@ -56,6 +56,7 @@ public final class Fsck {
           "the file system needs " + volumeBytes + " bytes, the volume has " + io.device().size());
       return new FsckReport(findings.all(), 0, 0, 0, 0);
     }
+    IndexCheck.run(io, raw, findings);
     TreeCheck tree = new TreeCheck(raw.objects(), layout, volumeBytes, findings);
     tree.run();
     Anchor anchor = raw.anchor();

@@ -31,6 +31,7 @@ final class RawVolume {
   private final Anchor[] anchors = new Anchor[2];
   private MetadataObject[] objects;
   private final BitSet damaged = new BitSet();
+  private final BitSet journaled = new BitSet();
   private long lastBatch;
   private DataImages inJournal = DataImages.NONE;
   private long generation;
@@ -52,6 +53,14 @@ final class RawVolume {
   /** The numbers of objects that are damaged in their slot and absent from the journal. */
   BitSet damaged() {
     return damaged;
+  }
+
+  boolean isJournaled(int objectNo) {
+    return journaled.get(objectNo);
+  }
+
+  boolean hasBothAnchors() {
+    return anchors[0] != null && anchors[1] != null;
   }
 
   /** The newer valid anchor, or null. */
@@ -216,6 +225,7 @@ final class RawVolume {
               "metadata object " + objectNo + " is damaged: it is restored from the journal");
           damaged.clear(objectNo);
         }
+        journaled.set(objectNo);
         put(objectNo, image);
       } else {
         findings.loss(

@@ -6,6 +6,7 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.Anchor;
 import io.polarj.pfs.volume.format.MetadataObject;
+import io.polarj.pfs.volume.format.SlotIndex;
 import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.platform.loop.Uninterruptible;
@@ -92,7 +93,9 @@ public final class JournalWriter {
   private final DeviceIo io;
   private final SuperBlock superBlock;
   private final SlotImages slots;
+  private final IndexWriter index;
   private final IntSupplier highWaterLimit;
+  private final IntSupplier blocksEnd;
   private final long ringSectors;
 
   /** The maximum size of a batch's transactions. */
@@ -133,18 +136,22 @@ public final class JournalWriter {
   private long usedSectors;
 
   /**
-   * Continues after the last batch that replay found. {@code highWaterLimit} supplies the
-   * high-water mark for the next anchor.
+   * Continues after the last batch that replay found. {@code highWaterLimit} and {@code blocksEnd}
+   * supply the figures for the next anchor.
    */
   public JournalWriter(
       DeviceIo io,
       SuperBlock superBlock,
       SlotImages slots,
+      IndexWriter index,
       Anchor anchor,
       long epoch,
       long nextBatch,
       long nextSector,
-      IntSupplier highWaterLimit) {
+      IntSupplier highWaterLimit,
+      IntSupplier blocksEnd) {
+    this.index = index;
+    this.blocksEnd = blocksEnd;
     this.io = io;
     this.superBlock = superBlock;
     this.slots = slots;
@@ -448,7 +455,9 @@ public final class JournalWriter {
 
   /** Keeps the newest batch in the journal while data that only it carries is in flight. */
   private void writeSlotsAndAnchor(boolean drained) throws IOException {
+    index.willWriteSlots();
     slots.write(io);
+    SlotIndex written = index.write();
     boolean needed = newest.withData.stream().anyMatch(Ticket::hasDataInFlight);
     long firstSector = needed ? newest.sector : nextSector;
     Anchor moved =
@@ -461,7 +470,9 @@ public final class JournalWriter {
             highWaterLimit.getAsInt(),
             slots.usedObjects(),
             drained,
-            slots.volumeSize());
+            slots.volumeSize(),
+            written,
+            blocksEnd.getAsInt());
     io.writeBytes(moved.slotOffset(), moved.encode());
     anchor = moved;
     usedSectors = Math.floorMod(nextSector - firstSector, ringSectors);

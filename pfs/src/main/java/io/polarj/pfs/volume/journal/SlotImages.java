@@ -6,6 +6,7 @@ import io.polarj.pfs.file.Errno;
 import io.polarj.pfs.file.PfsException;
 import io.polarj.pfs.volume.format.MetadataObject;
 import io.polarj.pfs.volume.format.ObjectSlots;
+import io.polarj.pfs.volume.format.SlotKey;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -14,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The durable state of all metadata objects, and the slot sectors that do not reflect it yet. A
@@ -32,12 +34,22 @@ public final class SlotImages {
   private final VolumeLayout layout;
   private MetadataObject[] durable;
   private final BitSet dirtySectors = new BitSet();
-  private int usedObjects;
+
+  /** The index at the mount. An object with a key and no image has not been read. */
+  private final long[] mountKeys;
+
+  private volatile int usedObjects;
   private long generation;
 
   /** {@code generation} is the anchor's upper bound on the generations of earlier inodes. */
   public SlotImages(VolumeLayout layout, long generation) {
+    this(layout, generation, new long[0], 0);
+  }
+
+  public SlotImages(VolumeLayout layout, long generation, long[] mountKeys, int usedObjects) {
     this.layout = layout;
+    this.mountKeys = mountKeys;
+    this.usedObjects = usedObjects;
     this.durable = new MetadataObject[layout.objectCount()];
     this.generation = generation;
   }
@@ -97,6 +109,21 @@ public final class SlotImages {
     return usedObjects;
   }
 
+  IntStream dirtySectors() {
+    return dirtySectors.stream();
+  }
+
+  long key(int objectNo) {
+    if (objectNo < durable.length && durable[objectNo] != null) {
+      return SlotKey.of(durable[objectNo]);
+    }
+    return objectNo < mountKeys.length ? mountKeys[objectNo] : SlotKey.FREE;
+  }
+
+  private boolean isUnread(int objectNo) {
+    return durable[objectNo] == null && key(objectNo) != SlotKey.FREE;
+  }
+
   /**
    * Writes the dirty slots in contiguous runs, a few at a time, and waits until all are durable.
    */
@@ -108,8 +135,12 @@ public final class SlotImages {
     while (from >= 0 && failure == null) {
       int behind = dirtySectors.nextClearBit(from) - from;
       ObjectSlots.Run run = slots.runFrom(from, Math.min(RUN_SECTORS, behind));
-      inFlight.add(start(io, from, run));
-      failure = inFlight.size() == MAX_CONCURRENT_RUNS ? inFlight.remove().end(io) : null;
+      try {
+        inFlight.add(start(io, from, run));
+        failure = inFlight.size() == MAX_CONCURRENT_RUNS ? inFlight.remove().end(io) : null;
+      } catch (IOException e) {
+        failure = e;
+      }
       from = dirtySectors.nextSetBit(from + run.sectors());
     }
     while (!inFlight.isEmpty()) { // even after a failure, since their buffers are in use
@@ -147,14 +178,20 @@ public final class SlotImages {
     }
   }
 
-  private Write start(DeviceIo io, int from, ObjectSlots.Run run) {
+  private Write start(DeviceIo io, int from, ObjectSlots.Run run) throws IOException {
     int bytes = run.sectors() * VolumeLayout.SECTOR;
-    MemorySegment memory = io.borrow(bytes);
     int first = from * MetadataObject.PER_SECTOR;
-    for (int i = 0; i < run.sectors() * MetadataObject.PER_SECTOR; i++) {
+    int count = run.sectors() * MetadataObject.PER_SECTOR;
+    boolean keepsSome = IntStream.range(first, first + count).anyMatch(this::isUnread);
+    MemorySegment stored =
+        keepsSome ? MemorySegment.ofArray(io.readBytes(run.offset(), bytes)) : MemorySegment.NULL;
+    MemorySegment memory = io.borrow(bytes);
+    for (int i = 0; i < count; i++) {
       MetadataObject object = durable[first + i];
       MemorySegment slot = memory.asSlice((long) i * MetadataObject.BYTES, MetadataObject.BYTES);
-      if (object == null || object instanceof MetadataObject.Free) {
+      if (isUnread(first + i)) {
+        slot.copyFrom(stored.asSlice((long) i * MetadataObject.BYTES, MetadataObject.BYTES));
+      } else if (object == null || object instanceof MetadataObject.Free) {
         slot.fill((byte) 0);
       } else {
         MemorySegment.copy(

@@ -23,8 +23,8 @@ public final class BlockMap {
    * a crash.
    */
   public void startAt(int mark) {
-    limit = Math.min(blocks, mark);
-    highWater = Math.max(limit, taken.length());
+    limit = Math.max(Math.min(blocks, mark), taken.length());
+    highWater = limit;
     next = 0;
   }
 
@@ -102,16 +102,26 @@ public final class BlockMap {
 
   /** Allocates all free blocks below the high-water mark. */
   public List<Run> takeUsed() {
+    List<Run> runs = freeBelow(highWater);
+    runs.forEach(run -> take(run.block(), run.count()));
+    return runs;
+  }
+
+  public List<Run> freeBelow(int bound) {
     List<Run> runs = new ArrayList<>();
     int start = taken.nextClearBit(0);
-    while (start < highWater) {
+    while (start < bound) {
       int used = taken.nextSetBit(start);
-      int end = used < 0 ? highWater : Math.min(used, highWater);
+      int end = used < 0 ? bound : Math.min(used, bound);
       runs.add(new Run(start, end - start, false));
       start = taken.nextClearBit(end);
     }
-    runs.forEach(run -> take(run.block(), run.count()));
     return runs;
+  }
+
+  /** All blocks from this one on are free. */
+  public int usedEnd() {
+    return taken.length();
   }
 
   public void release(int block, int count) {

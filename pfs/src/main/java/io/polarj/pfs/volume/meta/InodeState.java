@@ -197,7 +197,8 @@ public final class InodeState {
     return version.image().links();
   }
 
-  public NavigableMap<String, Child> children() {
+  /** The entries that have been read. */
+  NavigableMap<String, Child> children() {
     return children;
   }
 
@@ -215,7 +216,7 @@ public final class InodeState {
   }
 
   void changedBy(long transaction) {
-    changedBy = transaction;
+    changedBy = Math.max(changedBy, transaction); // A link that is read late has no transaction.
   }
 
   /** The newest append, or null. */

@@ -10,6 +10,7 @@ import io.polarj.pfs.volume.format.MetadataObject.NamePart;
 import io.polarj.pfs.volume.format.MetadataObject.SlotArea;
 import io.polarj.pfs.volume.format.MetadataObject.VolumeSize;
 import io.polarj.pfs.volume.format.ObjectSlots;
+import io.polarj.pfs.volume.format.SlotKey;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.platform.net.MalformedMessageException;
 import java.nio.charset.StandardCharsets;
@@ -23,11 +24,15 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All metadata objects of a mounted volume, with indexes of inodes by ID and entries by directory.
  * It changes only through {@link #apply}, with after-images, in the same way on a read-write mount
  * and on a read-only one that follows the journal. The owner's lock guards it.
+ *
+ * <p>A mount with an index begins with the directories. A query that needs other objects throws
+ * {@link UnreadException}, so a change must make its queries before it has any effect.
  */
 public final class Namespace {
   /**
@@ -48,6 +53,7 @@ public final class Namespace {
   /** The IDs of the inodes that have no links or an unfinished truncation. */
   private final Set<Long> unfinished = new TreeSet<>();
 
+  private final UnreadObjects unread;
   private long generation;
   private volatile long volumeBytes;
   private int lowestFree = 1;
@@ -55,11 +61,64 @@ public final class Namespace {
 
   /** {@code volumeBytes} is the size at mkfs, and {@code restores} the volume's restore count. */
   public Namespace(VolumeLayout layout, long volumeBytes, int restores) {
+    this(layout, volumeBytes, restores, new UnreadObjects(new long[0]));
+  }
+
+  public Namespace(VolumeLayout layout, long volumeBytes, int restores, UnreadObjects unread) {
     this.layout = layout;
+    this.unread = unread;
     this.restores = restores;
     this.volumeBytes = volumeBytes;
     objects = new MetadataObject[layout.objectCount()];
     used.set(0);
+    used.or(unread.all());
+  }
+
+  public UnreadObjects unread() {
+    return unread;
+  }
+
+  public boolean isComplete() {
+    return unread.isEmpty();
+  }
+
+  public void requireAll() {
+    require(unread.all());
+  }
+
+  /** Requires the inodes and extents of all these files at once. */
+  public void requireFiles(Stream<Long> ids) {
+    if (!isComplete()) {
+      long[] groups =
+          ids.filter(id -> !inodes.containsKey(id)).mapToLong(SlotKey::ofFile).sorted().toArray();
+      if (groups.length > 0) {
+        require(unread.select(key -> Arrays.binarySearch(groups, SlotKey.group(key)) >= 0));
+      }
+    }
+  }
+
+  private void require(BitSet missing) {
+    if (!missing.isEmpty()) {
+      throw new UnreadException(this, missing);
+    }
+  }
+
+  /** The directory's entry of that name, or null. */
+  public InodeState.Child child(InodeState directory, String name) {
+    InodeState.Child child = directory.children().get(name);
+    if (child == null && !isComplete()) {
+      long wanted = SlotKey.ofName(directory.id(), MetadataObject.pieces(name)[0]);
+      require(unread.select(key -> key == wanted));
+    }
+    return child;
+  }
+
+  public NavigableMap<String, InodeState.Child> children(InodeState directory) {
+    if (!isComplete()) {
+      long wanted = SlotKey.ofDirectory(directory.id());
+      require(unread.select(key -> SlotKey.group(key) == wanted));
+    }
+    return directory.children();
   }
 
   public MetadataObject object(int objectNo) {
@@ -86,7 +145,11 @@ public final class Namespace {
 
   /** The slot areas added since mkfs. */
   public List<SlotArea> addedSlots() {
-    return ObjectSlots.of(layout, objects[SIZE_OBJECT]).added();
+    return slots().added();
+  }
+
+  public ObjectSlots slots() {
+    return ObjectSlots.of(layout, objects[SIZE_OBJECT]);
   }
 
   /** Applies durable images: a transaction of the writer, or the whole volume at mount. */
@@ -98,7 +161,9 @@ public final class Namespace {
    * Applies the after-images of one transaction. {@code number} becomes {@link
    * InodeState#changedBy()}.
    */
-  public void apply(Map<Integer, MetadataObject> images, long number) {
+  public void apply(Map<Integer, MetadataObject> newer, long number) {
+    Map<Integer, MetadataObject> images =
+        isComplete() ? newer : unread.admit(newer, inodes::containsKey);
     if (images.get(SIZE_OBJECT) instanceof VolumeSize size) {
       objects = Arrays.copyOf(objects, ObjectSlots.of(layout, size).objectCount());
     }
@@ -168,8 +233,8 @@ public final class Namespace {
       }
     }
     objects[objectNo] = image instanceof Free ? null : image;
-    used.set(objectNo, !(image instanceof Free));
-    if (image instanceof Free) {
+    used.set(objectNo, !(image instanceof Free) || unread.isPart(objectNo));
+    if (!used.get(objectNo)) {
       lowestFree = Math.min(lowestFree, objectNo);
     }
     if (image instanceof Inode inode) {
@@ -177,7 +242,7 @@ public final class Namespace {
         throw new MalformedMessageException("inode " + inode.id() + " in object " + objectNo);
       }
       inodes.computeIfAbsent(inode.id(), id -> new InodeState(this, inode));
-      if (inode.links() == 0 || inode.truncating()) {
+      if (inode.isUnfinished()) {
         unfinished.add(inode.id());
       } else {
         unfinished.remove(inode.id());
@@ -240,7 +305,7 @@ public final class Namespace {
 
   /** The data blocks used by files and added slot areas. */
   public long usedBlocks() {
-    return usedBlocks + addedSlots().stream().mapToLong(SlotArea::blocks).sum();
+    return usedBlocks + unread.blocks() + addedSlots().stream().mapToLong(SlotArea::blocks).sum();
   }
 
   private String nameOf(Entry entry) {
@@ -260,7 +325,17 @@ public final class Namespace {
     return volumeBytes;
   }
 
+  /** Null if the inode does not exist. */
   public InodeState inode(long id) {
+    InodeState inode = inodes.get(id);
+    if (inode == null) {
+      requireFiles(Stream.of(id));
+    }
+    return inode;
+  }
+
+  /** Like {@link #inode}, for one that this mount has returned earlier. Never throws. */
+  public InodeState knownInode(long id) {
     return inodes.get(id);
   }
 
@@ -280,12 +355,17 @@ public final class Namespace {
     return restores;
   }
 
+  /** The inodes that have been read. */
   public Collection<InodeState> inodes() {
     return inodes.values();
   }
 
   /** Whether a directory is the other inode or one of its descendants. */
   public boolean isWithin(InodeState directory, InodeState above) {
+    if (!above.directory()) {
+      return false;
+    }
+    requireAll(); // Only its entry names a directory's parent.
     InodeState at = directory;
     // Only a cycle, which damage can create, makes the path longer than this.
     for (int steps = 0; at != null && steps < objects.length; steps++) {
@@ -308,11 +388,18 @@ public final class Namespace {
   }
 
   public long files() {
-    return inodes.size();
+    return inodes.size() + unread.files();
   }
 
   /** The inodes without links, which were removed while open or left by a crash. */
   public List<InodeState> orphans() {
+    requireFiles(
+        unread
+            .parts()
+            .flatMap(part ->
+                part instanceof Inode inode && inode.isUnfinished()
+                    ? Stream.of(inode.id())
+                    : Stream.empty()));
     return unfinished.stream().map(inodes::get).filter(inode -> inode.links() == 0).toList();
   }
 
@@ -320,7 +407,7 @@ public final class Namespace {
     return objects.length - used.cardinality();
   }
 
-  /** The files with an unfinished truncation. */
+  /** The files with an unfinished truncation. {@link #orphans} has required them. */
   public List<InodeState> truncating() {
     return unfinished.stream()
         .map(inodes::get)
@@ -348,6 +435,28 @@ public final class Namespace {
   /** Sets the newest generation assigned before this mount. */
   public void generation(long newest) {
     generation = newest;
+  }
+
+  /** The query must be repeated once these objects have been read. */
+  public static final class UnreadException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Namespace namespace;
+    private final BitSet objects;
+
+    UnreadException(Namespace namespace, BitSet objects) {
+      super("metadata objects are not read yet", null, false, false);
+      this.namespace = namespace;
+      this.objects = objects;
+    }
+
+    public Namespace namespace() {
+      return namespace;
+    }
+
+    public BitSet objects() {
+      return objects;
+    }
   }
 
   /** All metadata slots are in use. */
