@@ -25,9 +25,8 @@ lag() { status Polarj_replica_lag_bytes -P$((port + $1)) 2>/dev/null | awk '{ pr
 pids() { { polarj status --json || true; } | jq -e ".nodes[] | select(.role == \"$1\").pid"; }
 
 # A thread inherits the priority, so the workers that a victim starts later have it too.
-starve() { # PID PATTERN
-  grep -lE "$2" "/proc/$1"/task/*/comm | cut -d/ -f5 | xargs renice -n 19 -p >/dev/null
-}
+threads() { grep -lE "$2" "/proc/$1"/task/*/comm | cut -d/ -f5; } # PID PATTERN
+starve() { threads "$@" | xargs renice -n 19 -p >/dev/null; }
 
 updates() { # WRITER
   awk -v writer="$1" 'BEGIN { for (;;) { id = writer * 4000 + int(rand() * 20) * 200
@@ -52,7 +51,8 @@ for writer in 0 1 2 3; do
 done
 sleep 15
 case $victim in
-purge) starve "$(pids primary)" '^purge' ;;
+# Purge needs so little CPU time that it often keeps up at the lowest nice value.
+purge) threads "$(pids primary)" '^purge' | xargs -n 1 chrt --idle --pid 0 ;;
 replicas) for pid in $(pids replica); do starve "$pid" 'applier|replay'; done ;;
 straggler) starve "$(pids replica | head -n 1)" 'applier|replay' ;;
 esac
