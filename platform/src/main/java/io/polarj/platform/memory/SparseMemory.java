@@ -3,6 +3,7 @@ package io.polarj.platform.memory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -53,6 +54,23 @@ public final class SparseMemory {
 
   public void putShort(int index, int field, short value) {
     writable(index).set(SHORT, offset(index) + field, value);
+  }
+
+  /** Puts {@code count} whole records into the buffer, at its position. */
+  public void copyTo(int first, int count, ByteBuffer out) {
+    for (int index = first; index < first + count; ) {
+      int records = Math.min(first + count - index, SLAB_RECORDS - index % SLAB_RECORDS);
+      int bytes = records * recordBytes;
+      MemorySegment target = MemorySegment.ofBuffer(out).asSlice(0, bytes);
+      MemorySegment slab = slab(index);
+      if (slab == null) {
+        target.fill((byte) 0);
+      } else {
+        target.copyFrom(slab.asSlice(offset(index), bytes));
+      }
+      out.position(out.position() + bytes);
+      index += records;
+    }
   }
 
   /** Resets all records to zero, and frees their memory. */

@@ -54,11 +54,8 @@ final class Descriptors {
 
   /** Writes all descriptors of a page to a little-endian buffer. */
   void writePage(int page, ByteBuffer out) {
-    for (int block = page * PER_PAGE; block < (page + 1) * PER_PAGE; block++) {
-      for (int at = 0; at < BYTES; at += Long.BYTES) {
-        out.putLong(getLong(block, at));
-      }
-    }
+    // JDK 25 compiles a loop over the fields again after every checkpoint, for 150 ms each time.
+    memory.copyTo(page * PER_PAGE, PER_PAGE, out);
   }
 
   /** Loads a block's descriptor from a little-endian buffer. */
