@@ -102,8 +102,23 @@ final class EngineAndReplica {
       for (Future<?> client : clients) {
         client.get();
       }
+      changeUnreadPages(primary, replica.engine());
     } catch (Exception e) {
       throw new AssertionError(e);
+    }
+  }
+
+  /**
+   * The replica drops the redo of pages that it has cached, and that no reader has needed since.
+   */
+  private void changeUnreadPages(PrimaryEngine primary, Engine replica)
+      throws InterruptedException {
+    increment(primary);
+    primary.kernel().flushAndCheckpoint();
+    Thread.sleep(Duration.ofSeconds(3));
+    long sum = sum(replica);
+    if (sum != 3 * TRANSACTIONS) {
+      throw new AssertionError("R3: cached pages lack changes, and have the sum " + sum);
     }
   }
 
@@ -182,18 +197,23 @@ final class EngineAndReplica {
 
   /** Reads until it has seen every increment. Each sum becomes part of the hash. */
   private void read(Engine engine) {
-    TransactionEngine transactions = engine;
     for (long sum = 0; sum != 2 * TRANSACTIONS; ) {
-      transactions.awaitLatestCommit(Duration.ofSeconds(10), () -> {});
-      Transaction transaction = begin(engine);
-      Table table = engine.openTable(transaction, "s", "t");
-      sum = 0;
-      for (long id = 0; id < ROWS; id++) {
-        sum += (Long) get(transaction, table, id * SPACING, ReadMode.SNAPSHOT).get(1);
-      }
-      transaction.commit();
+      sum = sum(engine);
       os.scheduler().trace(sum);
     }
+  }
+
+  private static long sum(Engine engine) {
+    TransactionEngine transactions = engine;
+    transactions.awaitLatestCommit(Duration.ofSeconds(10), () -> {});
+    Transaction transaction = begin(engine);
+    Table table = engine.openTable(transaction, "s", "t");
+    long sum = 0;
+    for (long id = 0; id < ROWS; id++) {
+      sum += (Long) get(transaction, table, id * SPACING, ReadMode.SNAPSHOT).get(1);
+    }
+    transaction.commit();
+    return sum;
   }
 
   private static Row get(Transaction transaction, Table table, long id, ReadMode mode) {

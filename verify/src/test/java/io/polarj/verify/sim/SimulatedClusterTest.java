@@ -99,6 +99,13 @@ class SimulatedClusterTest {
   }
 
   @Test
+  void anEngineAndItsReplicaDetectDroppedRedoThatACachedPageLacks() throws Exception {
+    Plan plan = new Plan(1, 50, List.of(), Layout.SINGLE, Mutant.NO_SWEEP);
+    assertThat(jvms.run(EngineAndReplica.class, plan, false, _ -> {}).line())
+        .contains("R3: cached pages lack changes");
+  }
+
+  @Test
   void processesAndSocketsFailAsRealOnesAndEscapesFailTheRun() throws Exception {
     List<String> output = new ArrayList<>();
     jvms.run(SmallPrograms.class, plan(1, 0), false, output::add);
@@ -182,7 +189,6 @@ class SimulatedClusterTest {
     "EARLY_PURGE, DROP_LINK, 3, SINGLE",
     "NO_CHECKPOINT_RECEIPTS, KILL_UNHEARD_NODE, 4, SINGLE",
     "NO_CARRIED_LOCKS, SWITCHOVER, 4, SINGLE",
-    "NO_SWEEP, KILL, 40, SINGLE",
     "HELD_UNDO_DELAYS, KILL, 2, SINGLE",
     "NO_BUILD_SNAPSHOT, KILL, 40, SINGLE",
     "NO_STANDBY_WAIT, KILL, 1, STANDBY",
