@@ -1,6 +1,9 @@
 package io.polarj.verify.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import io.polarj.engine.api.Engine;
+import io.polarj.engine.api.EngineStatus;
 import io.polarj.engine.api.IsolationLevel;
 import io.polarj.engine.api.ReadMode;
 import io.polarj.engine.api.Row;
@@ -63,6 +66,19 @@ final class EngineAndReplica {
   /** The distance between the keys of two counters. The wide rows lie in between. */
   private static final long SPACING = 1000;
 
+  /** A second program: the replica drops the redo of cached pages that no reader has needed. */
+  static final class UnreadPages {
+    private UnreadPages() {}
+
+    static String run(String encodedPlan, boolean debug) throws IOException {
+      return runSeeds(Plan.decode(encodedPlan), EngineAndReplica::changeUnreadPages);
+    }
+  }
+
+  private interface Work {
+    void run(EngineAndReplica program, PrimaryEngine primary, Engine replica) throws Exception;
+  }
+
   private final SimOs os;
   private final Path directory;
   private final InProcessHub hub = new InProcessHub();
@@ -73,13 +89,16 @@ final class EngineAndReplica {
   }
 
   static String run(String encodedPlan, boolean debug) throws IOException {
-    Plan plan = Plan.decode(encodedPlan);
+    return runSeeds(Plan.decode(encodedPlan), EngineAndReplica::incrementAndRead);
+  }
+
+  private static String runSeeds(Plan plan, Work work) throws IOException {
     StringBuilder verdict = new StringBuilder("ok");
     for (int i = 0; i < plan.rounds(); i++) {
       SimOs os = new SimOs(plan.seed() + i);
       SimProcess process = new Machine(os, "host", "").start("database");
       Path directory = Files.createDirectory(Path.of("database"));
-      os.run(process, new EngineAndReplica(os, directory)::work)
+      os.run(process, () -> new EngineAndReplica(os, directory).start(work))
           .ifPresent(failure -> {
             throw new AssertionError(failure.reason(), failure.cause().orElse(null));
           });
@@ -90,36 +109,54 @@ final class EngineAndReplica {
     return verdict.toString();
   }
 
-  private void work() {
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+  private void start(Work work) {
+    try {
       PrimaryEngine primary = startPrimary();
-      ReplicaNode replica = startReplica();
-      List<Future<?>> clients =
-          List.of(
-              threads.submit(() -> increment(primary)),
-              threads.submit(() -> increment(primary)),
-              threads.submit(() -> read(replica.engine())));
-      for (Future<?> client : clients) {
-        client.get();
-      }
-      changeUnreadPages(primary, replica.engine());
+      work.run(this, primary, startReplica().engine());
     } catch (Exception e) {
       throw new AssertionError(e);
     }
   }
 
-  /**
-   * The replica drops the redo of pages that it has cached, and that no reader has needed since.
-   */
-  private void changeUnreadPages(PrimaryEngine primary, Engine replica)
-      throws InterruptedException {
+  private void incrementAndRead(PrimaryEngine primary, Engine replica) throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<?>> clients =
+          List.of(
+              threads.submit(() -> increment(primary)),
+              threads.submit(() -> increment(primary)),
+              threads.submit(() -> read(replica)));
+      for (Future<?> client : clients) {
+        client.get();
+      }
+    }
+  }
+
+  private void changeUnreadPages(PrimaryEngine primary, Engine replica) {
+    createTable(primary, "filler");
     increment(primary);
-    primary.kernel().flushAndCheckpoint();
-    Thread.sleep(Duration.ofSeconds(3));
+    os.scheduler().trace(sum(replica)); // The replica caches the counters' pages.
+    increment(primary);
+    long changedLsn = primary.status().newestLsn();
+    for (long id = 0; pendingFromLsn(replica) < changedLsn; id++) {
+      Transaction transaction = begin(primary);
+      primary
+          .openTable(transaction, "s", "filler")
+          .insert(transaction, new Object[] {id, 0L, "x".repeat(WIDTH)});
+      transaction.commit();
+      if (id % 100 == 0) {
+        primary.kernel().flushAndCheckpoint();
+      }
+    }
     long sum = sum(replica);
-    if (sum != 3 * TRANSACTIONS) {
+    if (sum != 2 * TRANSACTIONS) {
       throw new AssertionError("R3: cached pages lack changes, and have the sum " + sum);
     }
+  }
+
+  /** The replica has dropped the redo below this LSN. */
+  private static long pendingFromLsn(Engine replica) {
+    EngineStatus status = replica.status();
+    return status.appliedLsn() - requireNonNull(status.counters().get("Polarj_pending_redo_bytes"));
   }
 
   private PrimaryEngine startPrimary() throws IOException {
@@ -137,20 +174,8 @@ final class EngineAndReplica {
             "primary:3306",
             false,
             ReplicationSettings.defaults());
-    ColumnType number = ColumnType.of(TypeKind.BIGINT);
     engine.createSchema("s");
-    engine.createTable(
-        new TableDef(
-            0,
-            0,
-            "s",
-            "t",
-            List.of(
-                ColumnDef.of("id", number, false),
-                ColumnDef.of("n", number, false),
-                ColumnDef.of("padding", ColumnType.varchar(WIDTH), false)),
-            List.of(new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(0, 0)))),
-            Map.of("ENGINE", "InnoDB")));
+    createTable(engine, "t");
     Transaction transaction = begin(engine);
     for (long id = 0; id < ROWS; id++) {
       engine
@@ -159,6 +184,22 @@ final class EngineAndReplica {
     }
     transaction.commit();
     return engine;
+  }
+
+  private static void createTable(Engine engine, String name) {
+    ColumnType number = ColumnType.of(TypeKind.BIGINT);
+    engine.createTable(
+        new TableDef(
+            0,
+            0,
+            "s",
+            name,
+            List.of(
+                ColumnDef.of("id", number, false),
+                ColumnDef.of("n", number, false),
+                ColumnDef.of("padding", ColumnType.varchar(WIDTH), false)),
+            List.of(new IndexDef(0, "PRIMARY", true, true, List.of(new IndexColumn(0, 0)))),
+            Map.of("ENGINE", "InnoDB")));
   }
 
   private ReplicaNode startReplica() throws IOException, InterruptedException {

@@ -100,8 +100,9 @@ class SimulatedClusterTest {
 
   @Test
   void anEngineAndItsReplicaDetectDroppedRedoThatACachedPageLacks() throws Exception {
-    Plan plan = new Plan(1, 50, List.of(), Layout.SINGLE, Mutant.NO_SWEEP);
-    assertThat(jvms.run(EngineAndReplica.class, plan, false, _ -> {}).line())
+    run(EngineAndReplica.UnreadPages.class, plan(1, 2));
+    Plan plan = new Plan(1, 1, List.of(), Layout.SINGLE, Mutant.NO_SWEEP);
+    assertThat(jvms.run(EngineAndReplica.UnreadPages.class, plan, false, _ -> {}).line())
         .contains("R3: cached pages lack changes");
   }
 
