@@ -96,19 +96,19 @@ final class NightlyScriptTest {
 
   @Test
   void recordedTimesSizeTheShards() throws Exception {
-    Path times = write(".ci/nightly-times", "# Times\nm/ATest 500\nm/BTest 700\nm/GoneTest 1\n");
+    Path times = write(".ci/nightly-times", "# Times\nm/ATest 250\nm/BTest 350\nm/GoneTest 1\n");
     assertThat(nightly("--list", 0).lines())
         .containsExactly("1 m/ATest", "2 m/BTest", "3 m/CTest#c", "4 verify/RollingUpgradeTest");
     nightly("CTest#c", 0);
     nightly("--save-times", 0);
-    assertThat(times).content().matches("# Times\nm/ATest 500\nm/BTest 700\nm/CTest#c \\d+\n");
+    assertThat(times).content().matches("# Times\nm/ATest 250\nm/BTest 350\nm/CTest#c \\d+\n");
   }
 
   @Test
   void theSourcesSelectOneOfTheShardsThatAreKnownToBeShort() throws Exception {
     assertThat(nightly("--any", 2)).contains("no shard has recorded times");
     addClass("DTest");
-    write(".ci/nightly-times", "m/ATest 500\nm/BTest 700\nm/DTest 500\n");
+    write(".ci/nightly-times", "m/ATest 250\nm/BTest 350\nm/DTest 250\n");
     for (int version = 0; version < 8; version++) {
       write("version", "" + version);
       assertThat(nightly("--any", 0)).contains("1 passed and 0 failed");
