@@ -6,6 +6,7 @@ import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.journal.IndexWriter;
 import io.polarj.pfs.volume.journal.JournalWriter;
 import io.polarj.pfs.volume.meta.BlockMap.Run;
+import io.polarj.platform.FormatLevel;
 import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -26,12 +27,20 @@ final class IndexGrowth {
   private final IndexWriter index;
   private final JournalWriter journal;
   private final Blocks blocks;
+  private volatile boolean allowed;
 
   IndexGrowth(VolumeLayout layout, IndexWriter index, JournalWriter journal, Blocks blocks) {
     this.layout = layout;
     this.index = index;
     this.journal = journal;
     this.blocks = blocks;
+  }
+
+  /** Release 0.6 does not know the index. */
+  void allowFormats(FormatLevel level) {
+    if (level.atLeast(FormatLevel.V0_7)) {
+      allowed = true;
+    }
   }
 
   /**
@@ -41,7 +50,8 @@ final class IndexGrowth {
   synchronized void growIfDue() {
     SlotIndex now = index.whole();
     int needed = index.neededSectors();
-    if (needed - now.sectors() <= MAX_MISSING_SECTORS
+    if (!allowed
+        || needed - now.sectors() <= MAX_MISSING_SECTORS
         || now.areas().size() == SlotIndex.MAX_AREAS) {
       return;
     }

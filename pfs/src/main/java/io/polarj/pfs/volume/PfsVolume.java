@@ -17,6 +17,7 @@ import io.polarj.pfs.volume.fsck.Salvage;
 import io.polarj.pfs.volume.lock.VolumeLock;
 import io.polarj.pfs.volume.meta.BlockMap;
 import io.polarj.pfs.volume.meta.Namespace;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.Clock;
 import java.io.IOException;
 import java.util.List;
@@ -242,9 +243,19 @@ public final class PfsVolume implements FileSystem {
     follower = null;
     writer.blocks().start();
     growth.follow();
-    writer.index().growIfDue();
     if (!metadata.isComplete()) {
       lock.loop().schedule(SlotLoader.DELAY.toNanos(), metadata.slotLoader()::loadAllInBackground);
+    }
+  }
+
+  /**
+   * Lets a writer use the formats of a level that all later mounts can read. It adds the slot index
+   * when it next creates a file, or unmounts. Does not block.
+   */
+  public void allowFormats(FormatLevel level) {
+    VolumeMetadata.Writer writer = metadata.writer();
+    if (writer != null) {
+      writer.index().allowFormats(level);
     }
   }
 
@@ -365,6 +376,7 @@ public final class PfsVolume implements FileSystem {
     try {
       if (writer != null) {
         metadata.saveTimes();
+        writer.index().growIfDue();
         writer.journal().conclude(writer.blocks()::drained);
       }
     } catch (PfsException e) {

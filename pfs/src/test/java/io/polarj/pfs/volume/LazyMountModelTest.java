@@ -167,7 +167,7 @@ final class LazyMountModelTest {
     }
     device = device.reopen(false);
     assertThat(Fsck.verify(device, false).findings()).isEmpty();
-    writer = reader.mountSuccessor(device, lock(device), 0);
+    writer = TestMounts.atNewestLevel(reader.mountSuccessor(device, lock(device), 0));
     reader = reader(device);
     Namespace whole = new VolumeLoader(new DeviceIo(device)).load().namespace();
     assertThat(whole.orphans()).isEmpty();

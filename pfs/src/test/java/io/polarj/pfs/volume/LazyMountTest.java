@@ -19,6 +19,8 @@ import io.polarj.pfs.volume.format.SuperBlock;
 import io.polarj.pfs.volume.format.VolumeLayout;
 import io.polarj.pfs.volume.fsck.Fsck;
 import io.polarj.pfs.volume.fsck.FsckReport.Finding;
+import io.polarj.platform.FormatLevel;
+import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.sim.SimLoop;
 import io.polarj.platform.sim.SimScheduler;
 import java.io.IOException;
@@ -45,12 +47,16 @@ final class LazyMountTest {
     MemoryVolumeDevice device =
         formatted(32 << 20, new MkfsOptions(BLOCK, 256 << 10, 2 * files + 64, false));
     try (PfsVolume writer = writer(device)) {
-      for (int i = 0; i < files; i++) {
-        writer.open("/f" + i, NEW).close();
-      }
-      write(writer, MIDDLE, 0, 7, 100);
+      addFiles(writer, files);
     }
     return device.reopen(false);
+  }
+
+  private static void addFiles(PfsVolume writer, int files) throws IOException {
+    for (int i = 0; i < files; i++) {
+      writer.open("/f" + i, NEW).close();
+    }
+    write(writer, MIDDLE, 0, 7, 100);
   }
 
   /** Its clock stands still, so nothing is read in the background. */
@@ -288,7 +294,19 @@ final class LazyMountTest {
     assertThatThrownBy(() -> idleWriter().stat(MIDDLE)).hasMessageContaining("claims blocks");
   }
 
-  /** Release 0.6 writes such an anchor before it reuses the index's blocks. */
+  @Test
+  void theIndexNeedsFormatLevel07() throws IOException {
+    device = formatted(32 << 20, new MkfsOptions(BLOCK, 256 << 10, 2 * FILES + 64, false));
+    try (PfsVolume writer = PfsVolume.mountReadWrite(device, lock(device), SystemClock.INSTANCE)) {
+      writer.allowFormats(FormatLevel.V0_6);
+      addFiles(writer, FILES);
+    }
+    device = device.reopen(false);
+    assertThat(anchor().index()).isEqualTo(SlotIndex.NONE);
+    rebuild();
+    assertIntactAndIndexed();
+  }
+
   @Test
   void anAnchorWithoutAnIndexDropsIt() throws IOException {
     long block = indexSector(0);

@@ -9,6 +9,7 @@ import io.polarj.pfs.volume.lock.HostIdentity;
 import io.polarj.pfs.volume.lock.LockRequest;
 import io.polarj.pfs.volume.lock.LockSettings;
 import io.polarj.pfs.volume.lock.VolumeLock;
+import io.polarj.platform.FormatLevel;
 import io.polarj.platform.clock.Clock;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.ThreadLoop;
@@ -73,7 +74,7 @@ final class TestMounts {
   /** Mounts without a quarantine, so freed blocks are reusable immediately. */
   static PfsVolume writer(MemoryVolumeDevice device, VolumeDevice through, Clock clock)
       throws IOException {
-    return PfsVolume.mountReadWrite(through, lock(device), clock, 0);
+    return atNewestLevel(PfsVolume.mountReadWrite(through, lock(device), clock, 0));
   }
 
   /** Mounts with the lock and clock in virtual time. */
@@ -87,7 +88,12 @@ final class TestMounts {
     while (!lock.isDone() && scheduler.step()) {
       // Run until the lock is acquired.
     }
-    return PfsVolume.mountReadWrite(device, lock.join(), loop.clock());
+    return atNewestLevel(PfsVolume.mountReadWrite(device, lock.join(), loop.clock()));
+  }
+
+  static PfsVolume atNewestLevel(PfsVolume writer) {
+    writer.allowFormats(FormatLevel.NEWEST);
+    return writer;
   }
 
   static PfsVolume reader(MemoryVolumeDevice device) throws IOException {

@@ -108,7 +108,10 @@ final class StandbyService implements WriterService {
     if (replica.serving()) {
       replayedLevel
           .poll()
-          .ifPresent(level -> details.put(NodeReport.FORMAT_LEVEL, String.valueOf(level.code())));
+          .ifPresent(level -> {
+            context.access().allowFileSystemFormats(level);
+            details.put(NodeReport.FORMAT_LEVEL, String.valueOf(level.code()));
+          });
     }
     if (state.streaming()) {
       details.put("lag_millis", String.valueOf(state.receiver().lagMillis()));

@@ -409,11 +409,17 @@ public final class VolumeAccess implements AutoCloseable {
    * pool's, whose ChunkServers it shares, so it is limited to the level that the pool guarantees.
    */
   public void allowFormats(FormatLevel level) {
+    allowFileSystemFormats(level);
     if (cluster.instance().isDefault()) {
       mounted.allowFormats(level);
     } else if (!cluster.instance().isLocal()) {
       mounted.allowFormats(FormatLevel.min(level, cluster.guaranteedLevel()));
     }
+  }
+
+  /** Only the database's nodes read these formats, so a standby may use them too. */
+  public void allowFileSystemFormats(FormatLevel level) {
+    mount.allowFormats(level);
   }
 
   public ThreadLoop loop() {

@@ -16,9 +16,8 @@ import org.jspecify.annotations.NullMarked;
  * without reading the others. A checkpoint writes it together with the slots, so it is exact for
  * every object that the journal has not changed since the anchor.
  *
- * <p>Only the anchor refers to its blocks. A writer that does not know the index therefore drops it
- * with its first anchor, and a repair does too. A sector is {u32 crc32c of the rest, u32 sector
- * number, u64 volume ID, u64 keys}.
+ * <p>Only the anchor refers to its blocks, so a repair drops the index by writing an anchor without
+ * it. A sector is {u32 crc32c of the rest, u32 sector number, u64 volume ID, u64 keys}.
  *
  * @param areas its data blocks
  * @param sectors how many of their sectors are valid
