@@ -318,6 +318,14 @@ final class LazyMountTest {
     assertIntactAndIndexed();
   }
 
+  @Test
+  void theIndexIsNotUsedIfTheAnchorThatDroppedItIsLost() throws IOException {
+    store(anchor(), SlotIndex.NONE, 0);
+    device.memory().asSlice(anchor().slotOffset(), VolumeLayout.SECTOR).fill((byte) 1);
+    assertThat(anchor().index().sectors()).isPositive();
+    assertThat(reader(device).metadata().isComplete()).isTrue();
+  }
+
   private void store(Anchor was, SlotIndex index, int blocksEnd) throws IOException {
     Anchor now =
         new Anchor(
