@@ -292,15 +292,25 @@ public record InstanceDirectory(Path pool, String name) {
 
   /** Renames the directory first, so that no reader sees a part of it. */
   public void delete() {
-    Path doomed = path().resolveSibling(".deleted");
     locked(() -> {
-      Directories.delete(doomed);
+      Directories.delete(renamed());
       if (Files.exists(path())) {
         readUnlessDamaged().ifPresent(new ReleasedPorts(pool)::add);
-        PrivateFiles.rename(path(), doomed);
-        Directories.delete(doomed);
+        PrivateFiles.rename(path(), renamed());
+        Directories.delete(renamed());
       }
     });
+  }
+
+  /**
+   * Waits for a {@link #delete} that has renamed the directory, or completes an interrupted one.
+   */
+  public void finishDeletion() {
+    locked(() -> Directories.delete(renamed()));
+  }
+
+  private Path renamed() {
+    return path().resolveSibling(".deleted");
   }
 
   private interface Update {

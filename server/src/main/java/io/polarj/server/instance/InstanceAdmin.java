@@ -243,6 +243,7 @@ final class InstanceAdmin implements AutoCloseable {
                       .read()
                       .filter(copy -> copy.id() == record.id())
                       .isEmpty());
+      directory(record.name()).finishDeletion();
       if (record.origin().isClone()) {
         volumes.settledSnapshots(record.origin().parent());
       }
