@@ -139,6 +139,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     tick();
   }
 
+  /** See {@link ProxySession#idle}. Thread-safe. */
+  boolean idle() {
+    return idle;
+  }
+
   /** Schedules a tick, unless one is pending. Thread-safe. */
   void requestTick() {
     if (tickPending.compareAndSet(false, true)) {
@@ -205,8 +210,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public boolean idle() {
-    return idle;
+  public boolean awaitsCommand() {
+    return session.awaitsCommand();
   }
 
   private void throttle() {

@@ -30,8 +30,8 @@ final class ClientThread {
 
     boolean linksClosed();
 
-    /** Whether the session only waits for the client's next command. */
-    boolean idle();
+    /** Whether the client is logged in and has no command in progress. */
+    boolean awaitsCommand();
   }
 
   private final MovableLoop loop = new MovableLoop();
@@ -65,8 +65,10 @@ final class ClientThread {
     });
   }
 
+  /** Work that no socket has caused, such as a move to another node, does not retain the thread. */
   private void drive() {
     loop.enter();
+    boolean hadEvent = false;
     long lastWorkNanos = System.nanoTime();
     while (!jobs.isEmpty() || !finished()) {
       if (!jobs.isEmpty()) {
@@ -74,9 +76,15 @@ final class ClientThread {
           return;
         }
         lastWorkNanos = System.nanoTime();
-      } else if (loop.run(MovableLoop.IDLE_NANOS)) {
+        continue;
+      }
+      long retainNanos = hadEvent || !client.awaitsCommand() ? MovableLoop.IDLE_NANOS : 0;
+      if (loop.run(retainNanos)) {
+        hadEvent = true;
         lastWorkNanos = System.nanoTime();
-      } else if (System.nanoTime() - lastWorkNanos >= MovableLoop.IDLE_NANOS && client.idle()) {
+      } else if (System.nanoTime() - lastWorkNanos >= retainNanos
+          && jobs.isEmpty()
+          && client.awaitsCommand()) {
         loop.releaseThread(() -> !jobs.isEmpty() || client.disconnected(), this::drive);
         return;
       }

@@ -53,14 +53,13 @@ final class LocalLink implements SessionIo.Link {
     this.node = server.accept(new NodeEnd());
   }
 
-  /** Schedules the node's job, or ends its wait. */
+  /** Schedules the node's job if it has work, or ends its wait. */
   private synchronized void wakeNode() {
     if (scheduled) {
       woken = true;
       notifyAll();
       thread.wakeUp();
-    } else {
-      scheduled = true;
+    } else if (staysScheduled()) {
       thread.submit(this::runNode);
     }
   }

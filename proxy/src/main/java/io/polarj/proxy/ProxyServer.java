@@ -119,8 +119,12 @@ public final class ProxyServer implements AutoCloseable {
   }
 
   public void update(TopologyView view) {
-    shared.backends().update(view, SystemClock.INSTANCE.nanoTime());
-    clients.forEach(ClientHandler::requestTick);
+    boolean primaryChanged = shared.backends().update(view, SystemClock.INSTANCE.nanoTime());
+    for (ClientHandler client : clients) {
+      if (primaryChanged || !client.idle()) {
+        client.requestTick();
+      }
+    }
   }
 
   public Counters counters() {

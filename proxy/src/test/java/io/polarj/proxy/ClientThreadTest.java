@@ -26,7 +26,7 @@ class ClientThreadTest implements ClientThread.Client {
   }
 
   @Override
-  public boolean idle() {
+  public boolean awaitsCommand() {
     return false;
   }
 

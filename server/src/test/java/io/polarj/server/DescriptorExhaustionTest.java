@@ -2,12 +2,15 @@ package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.polarj.server.cluster.TestPorts;
 import io.polarj.server.config.Settings;
+import io.polarj.sql.protocol.RawClient;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -112,10 +115,56 @@ final class DescriptorExhaustionTest {
     Tool.run(new String[] {"ctl", "nodes"}, "--data", data.toString()).done();
   }
 
+  /** Clients that wait for a primary are busy too, and its promotion needs descriptors. */
+  @Test
+  void busyClientsLeaveTheServerSomeDescriptors() throws Exception {
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL);
+    int port = TestPorts.freeBase();
+    String[] up = {"up", "--detach", "--readers", "0", "--port", "" + port};
+    Tool.run(up, "--data", data.toString()).done();
+    String pid = Files.readString(data.resolve("polarj.pid")).strip();
+    List<RawClient> clients = new ArrayList<>();
+    try (RawClient holder = RawClient.connect(port + 99, "root", "mysql")) {
+      holder.run("DO GET_LOCK('gate', 0)");
+      try {
+        for (int i = 0; i < 400; i++) {
+          clients.add(RawClient.connect(port + 99, "root", "mysql"));
+        }
+        LongWait.until("the clients are idle", () -> openFiles(pid) < 900);
+        Program.run("prlimit", "--pid", pid, "--nofile=1400:");
+
+        // A blocked client has four descriptors, so only some of them can block.
+        byte[] query = "\3DO GET_LOCK('gate', 600)".getBytes(StandardCharsets.UTF_8);
+        for (RawClient client : clients) {
+          client.send(0, Unpooled.wrappedBuffer(query));
+        }
+        LongWait.until("a client waits for descriptors", () -> log().contains("cannot resume"));
+
+        Tool.run(new String[] {"ctl", "nodes"}, "--data", data.toString()).done();
+        assertThat(log()).contains("reserved for the server").doesNotContain("Too many open files");
+      } finally {
+        for (RawClient client : clients) {
+          client.close();
+        }
+      }
+      assertThat(holder.run("SELECT RELEASE_LOCK('gate')").values()).containsExactly("1");
+    }
+  }
+
+  private static long openFiles(String pid) throws IOException {
+    try (Stream<Path> links = Files.list(Path.of("/proc", pid, "fd"))) {
+      return links.count();
+    }
+  }
+
+  private String log() throws IOException {
+    return Files.readString(data.resolve("log/up.out"));
+  }
+
   /** The numbers of failures in each listener's reports. */
   private Map<String, List<Long>> reports() throws IOException {
     return REPORT
-        .matcher(Files.readString(data.resolve("log/up.out")))
+        .matcher(log())
         .results()
         .collect(
             Collectors.groupingBy(

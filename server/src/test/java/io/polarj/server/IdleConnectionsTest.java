@@ -3,6 +3,8 @@ package io.polarj.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.polarj.server.cluster.TestPorts;
+import io.polarj.server.config.Settings;
 import io.polarj.sql.protocol.RawClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +71,41 @@ final class IdleConnectionsTest {
       awaitNoConnectionThread();
       checkState();
     }
+  }
+
+  /** A thread and a poller for each session would need 40,000 open files. */
+  @Test
+  @Tag("nightly")
+  void tenThousandIdleSessionsMoveWithinOneProcess() throws Exception {
+    int sessions = 10_000;
+    int port = TestPorts.freeBase();
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL + "max.connections = 12000\n");
+    tool("up", "--detach", "--readers", "1", "--port", "" + port);
+    try {
+      long pid = Long.parseLong(Files.readString(data.resolve("polarj.pid")).strip());
+      tool("sql", "-e", "CREATE DATABASE shop; CREATE TABLE shop.t (id INT PRIMARY KEY)");
+      connect(port + 99, sessions);
+      RawClient holder = clients.getLast();
+      holder.run("DO GET_LOCK('mine', 0)");
+      holder.run("BEGIN");
+      holder.run("INSERT INTO t VALUES (1)");
+      Program.run("prlimit", "--pid", "" + pid, "--nofile=" + (sessions + 2000) + ":");
+
+      for (int round = 0; round < 2; round++) {
+        tool("switchover");
+        checkState();
+      }
+
+      holder.run("COMMIT");
+      assertThat(holder.run("SELECT RELEASE_LOCK('mine') UNION ALL SELECT id FROM t").values())
+          .containsExactly("1", "1");
+    } finally {
+      tool("down");
+    }
+  }
+
+  private void tool(String... words) {
+    Tool.run(words, "--data", data.toString()).done();
   }
 
   /** The proxy has three sockets per client here, which must fit a limit of 20,000 open files. */

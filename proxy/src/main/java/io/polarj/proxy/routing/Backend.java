@@ -46,6 +46,9 @@ public final class Backend {
   /** The number of reads that this node is running for the proxy. */
   final AtomicInteger reads = new AtomicInteger();
 
+  /** The number of sessions that are moving to this primary. */
+  final AtomicInteger opening = new AtomicInteger();
+
   /** The node's latest greeting; null unless the proxy may repeat it. */
   volatile Greeter.Offer offer;
 

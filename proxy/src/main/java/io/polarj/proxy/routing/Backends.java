@@ -51,14 +51,15 @@ public final class Backends {
     return primaryWaitNanos;
   }
 
-  /** Only one thread may call this. */
-  public void update(TopologyView view, long nowNanos) {
+  /** Returns whether the primary or its state has changed. Only one thread may call this. */
+  public boolean update(TopologyView view, long nowNanos) {
     Appointment next = view.topology().appointment();
     if (appointment != null && next.term() < appointment.term()) {
-      return; // PolarCtrl has lost its database and is relearning the topology.
+      return false; // PolarCtrl has lost its database and is relearning the topology.
     }
     viewNanos = nowNanos;
-    if (!next.equals(appointment)) {
+    boolean changed = !next.equals(appointment);
+    if (changed) {
       if (primary != null) {
         primary.state = State.GONE;
       }
@@ -66,9 +67,12 @@ public final class Backends {
       primary = view.topology().primary().map(member -> backend(member, Role.PRIMARY)).orElse(null);
     }
     if (primary != null) {
-      primary.state = view.servingPrimary().isPresent() ? State.SERVING : State.PAUSED;
+      State state = view.servingPrimary().isPresent() ? State.SERVING : State.PAUSED;
+      changed |= state != primary.state;
+      primary.state = state;
     }
     updateReplicas(view, nowNanos);
+    return changed;
   }
 
   private Backend backend(Member member, Role role) {

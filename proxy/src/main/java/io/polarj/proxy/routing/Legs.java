@@ -41,6 +41,7 @@ final class Legs {
     /** When the link was opened or last given a command. */
     long usedNanos;
 
+    private boolean opening;
     private boolean loaded;
     private boolean reading;
 
@@ -72,6 +73,19 @@ final class Legs {
       if (holdsReceipt && nowNanos - usedNanos >= IDLE_RECEIPT_NANOS) {
         holdsReceipt = false;
         link.send(LinkFrame.Signal.HAS_REPLY);
+      }
+    }
+
+    void accepted() {
+      ready = true;
+      opening(false);
+    }
+
+    /** Sets whether the backend has yet to accept this session from an earlier link. */
+    void opening(boolean value) {
+      if (value != opening) {
+        backend.opening.addAndGet(value ? 1 : -1);
+        opening = value;
       }
     }
 
@@ -148,6 +162,7 @@ final class Legs {
     }
     leg.link.close();
     leg.state.close();
+    leg.opening(false);
     leg.loaded(false);
     leg.reading(false);
     open.remove(leg);

@@ -42,6 +42,9 @@ public final class ProxySession {
   /** A bulky session that the primary has not accepted after this many attempts is closed. */
   static final int MAX_BULKY_OPENS = 3;
 
+  /** An idle session waits while the primary has this many to accept, so as to delay no command. */
+  static final int MAX_OPENING = 256;
+
   static final long IDLE_REPLICA_LINK_NANOS = 60_000_000_000L;
 
   /** What the proxy knows of a client before its login. {@code sessionKey} is unique, and not 0. */
@@ -213,13 +216,14 @@ public final class ProxySession {
     return drain != null && !store.hasStatementData() && !transaction.exists() && !primaryWithholds;
   }
 
+  /** Whether the client is logged in and has no command in progress. */
+  public boolean awaitsCommand() {
+    return !closed && status != null && request == null;
+  }
+
   /** Whether the session only waits for its client, so that one tick per second suffices. */
   public boolean idle() {
-    return status != null
-        && request == null
-        && drain == null
-        && legs.home() != null
-        && legs.home().ready;
+    return awaitsCommand() && drain == null && legs.home() != null && legs.home().ready;
   }
 
   /** Call after each change of the backends, and several times per second. */
@@ -231,7 +235,7 @@ public final class ProxySession {
         inspect(leg, now);
       }
     }
-    if (!closed && status != null) {
+    if (!closed && status != null && legs.home() == null && mayMoveToPrimary(now)) {
       home(); // KILL, the process list and user locks need the session on the primary.
     }
     advance();
@@ -241,6 +245,13 @@ public final class ProxySession {
     } else if (!closed && drain != null && request != null && request.dumpsBinlog()) {
       close(true); // The consumer resumes from its position.
     }
+  }
+
+  /** A new primary keeps locks and transactions only briefly. The other sessions take turns. */
+  private boolean mayMoveToPrimary(long now) {
+    Backend primary = backends.primary(now);
+    return primary != null
+        && (primary.opening.get() < MAX_OPENING || transaction.exists() || store.hasUserLocks());
   }
 
   private void inspect(Leg leg, long now) {
@@ -450,6 +461,7 @@ public final class ProxySession {
 
   private Leg open(Backend backend, Purpose purpose) {
     Leg leg = legs.open(backend, clock.nanoTime());
+    leg.opening(purpose == Purpose.HOME);
     leg.link.send(
         new LinkFrame.Open(
             purpose,
@@ -472,7 +484,7 @@ public final class ProxySession {
     leg.reported(report.status());
     ticketsKnown |= leg.acceptsTickets;
     if (!leg.ready && status != null) {
-      leg.ready = true; // The node only confirms the state that it was sent.
+      leg.accepted(); // The node only confirms the state that it was sent.
       failedBulkyOpens = 0;
       transaction.opened(leg, report.status().holdsNode());
       return;
@@ -485,7 +497,7 @@ public final class ProxySession {
       return;
     }
     adoptStatus(leg, report);
-    leg.ready = true;
+    leg.accepted();
     stopRunning();
     if (request != null) {
       finish(leg, report);

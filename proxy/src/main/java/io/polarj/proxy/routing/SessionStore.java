@@ -123,8 +123,15 @@ final class SessionStore {
 
   /** Whether a prepared statement has long data or a cursor. */
   boolean hasStatementData() {
-    return pinningEntries > 0
-        && entries.keySet().stream().anyMatch(key -> key.kind() == Kind.STATEMENT_DATA);
+    return hasPinning(Kind.STATEMENT_DATA);
+  }
+
+  boolean hasUserLocks() {
+    return hasPinning(Kind.USER_LOCKS);
+  }
+
+  private boolean hasPinning(Kind kind) {
+    return pinningEntries > 0 && entries.keySet().stream().anyMatch(key -> key.kind() == kind);
   }
 
   boolean pinnedToPrimary() {

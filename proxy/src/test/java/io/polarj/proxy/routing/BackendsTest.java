@@ -31,16 +31,28 @@ final class BackendsTest {
 
   /** Shows the same view at the start and the end of that time. */
   private void show(MemberState a, MemberState b, long durationNanos) {
+    backends.update(view(1, a, b), nanos);
+    nanos += durationNanos;
+    backends.update(view(1, a, b), nanos);
+  }
+
+  private static TopologyView view(long term, MemberState a, MemberState b) {
     Address none = new Address("", 0);
     List<Member> members =
         Stream.of("a", "b")
             .map(name -> new Member(name, Member.Phase.RUNNING, 1, 0, none, none))
             .toList();
-    Topology topology = new Topology("db", new Appointment(1, "a", 1, 0), members);
-    TopologyView view = new TopologyView(0, 0, topology, 0, 0, false, Map.of("a", a, "b", b));
-    backends.update(view, nanos);
-    nanos += durationNanos;
-    backends.update(view, nanos);
+    Topology topology = new Topology("db", new Appointment(term, "a", 1, 0), members);
+    return new TopologyView(0, 0, topology, 0, 0, false, Map.of("a", a, "b", b));
+  }
+
+  @Test
+  void onlyAChangeOfThePrimaryConcernsIdleSessions() {
+    assertThat(backends.update(view(1, PROMOTING, JOINING), nanos)).isTrue();
+    assertThat(backends.update(view(1, PRIMARY, JOINING), nanos)).isTrue();
+    assertThat(backends.update(view(1, PRIMARY, REPLICA), nanos)).isFalse();
+    assertThat(backends.update(view(2, PROMOTING, REPLICA), nanos)).isTrue();
+    assertThat(backends.update(view(1, PRIMARY, REPLICA), nanos)).isFalse();
   }
 
   private Backend servingReplica() {

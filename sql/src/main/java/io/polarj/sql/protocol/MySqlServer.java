@@ -11,6 +11,7 @@ import io.netty.util.AttributeKey;
 import io.polarj.platform.net.Listeners;
 import io.polarj.sql.protocol.loop.ConnectionThreads;
 import io.polarj.sql.session.move.DrainPhase;
+import io.polarj.sql.session.move.Mobility;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -214,8 +215,17 @@ public final class MySqlServer implements AutoCloseable {
     return awaitEnd(clients().values(), limit.minusNanos(System.nanoTime() - start));
   }
 
+  /** Idle sessions leave in this order, so no transaction waits behind those that hold nothing. */
   private DrainPhase announce(DrainPhase phase) {
-    clients().keySet().forEach(client -> client.drain(phase));
+    List<ServedConnection> free = new ArrayList<>();
+    for (ServedConnection client : clients().keySet()) {
+      if (client.moveState().mobility() == Mobility.FREE) {
+        free.add(client);
+      } else {
+        client.drain(phase);
+      }
+    }
+    free.forEach(client -> client.drain(phase));
     return phase;
   }
 

@@ -8,7 +8,8 @@ import io.netty.channel.epoll.EpollIoHandle;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
-import io.polarj.platform.net.ConnectionFailures;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,10 +23,8 @@ import org.jspecify.annotations.Nullable;
  * handles it. Confined to the shared thread, except for {@link #start} and {@link #wakeUp}.
  */
 @NullMarked
-final class IdleWatch implements MovableLoop.Host {
+final class IdleWatch implements MovableLoop.Host, ResumeQueue.Waiter {
   private static final int PROCESSORS_PER_THREAD = 8;
-  private static final ConnectionFailures FAILURES =
-      new ConnectionFailures("resume an idle connection");
 
   private static final IoEventLoopGroup THREADS =
       new MultiThreadIoEventLoopGroup(
@@ -33,7 +32,10 @@ final class IdleWatch implements MovableLoop.Host {
           new DefaultThreadFactory("idle-connections", true),
           EpollIoHandler.newFactory());
 
+  private static final Map<IoEventLoop, ResumeQueue> QUEUES = new ConcurrentHashMap<>();
+
   private final IoEventLoop thread = THREADS.next();
+  private final ResumeQueue queue = QUEUES.computeIfAbsent(thread, ResumeQueue::new);
   private final MovableLoop loop;
   private final BooleanSupplier needsThread;
   private final Runnable resume;
@@ -79,10 +81,11 @@ final class IdleWatch implements MovableLoop.Host {
     boolean busy = needsThread.getAsBoolean();
     long deadline = loop.nextDeadline();
     loop.leave();
-    if (busy) {
-      end();
-    } else if (deadline != timerDeadline) {
+    if (deadline != timerDeadline) {
       setTimer(deadline);
+    }
+    if (busy) {
+      queue.addBackground(this);
     }
   }
 
@@ -106,24 +109,25 @@ final class IdleWatch implements MovableLoop.Host {
   @Override
   public boolean admitsEvent() {
     end();
+    queue.addUrgent(this);
     return false;
+  }
+
+  @Override
+  public void resume(Runnable done) {
+    end();
+    loop.resumeOnOwnThread(() -> {
+      try {
+        resume.run();
+      } finally {
+        done.run();
+      }
+    });
   }
 
   private void end() {
     ended = true;
     setTimer(MovableLoop.NO_DEADLINE);
     loop.detachSockets();
-    resume();
-  }
-
-  /** Without descriptors or threads, the connection waits until another one becomes idle. */
-  private void resume() {
-    try {
-      loop.resumeOnOwnThread(resume);
-    } catch (RuntimeException | OutOfMemoryError e) {
-      FAILURES.report(e);
-      var _ =
-          thread.schedule(this::resume, ConnectionFailures.PAUSE.toNanos(), TimeUnit.NANOSECONDS);
-    }
   }
 }

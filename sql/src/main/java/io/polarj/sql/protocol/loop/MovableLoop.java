@@ -85,6 +85,7 @@ public final class MovableLoop extends AbstractScheduledEventExecutor implements
 
   /** Throws a RuntimeException if the process is out of descriptors. */
   public MovableLoop() {
+    DescriptorReserve.requireFree(1); // A spare poller would otherwise admit any number of sockets.
     host = new OwnThread(Poller.acquire(this));
   }
 
@@ -151,8 +152,8 @@ public final class MovableLoop extends AbstractScheduledEventExecutor implements
   /**
    * Removes the calling thread from the loop permanently. It must not use the connection again.
    * Tasks then run on a shared thread, and must not block. {@code resume} runs inside the loop, on
-   * a {@linkplain ConnectionThreads thread of its own}, once a socket has an event or the tasks
-   * have made {@code needsThread} true.
+   * a {@linkplain ConnectionThreads thread of its own}, once a socket has an event, or {@linkplain
+   * ResumeQueue in turn} once the tasks have made {@code needsThread} true.
    */
   public void releaseThread(BooleanSupplier needsThread, Runnable resume) {
     Poller poller = poller();

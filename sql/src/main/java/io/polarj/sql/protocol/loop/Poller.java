@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Poller implements ThreadAwareExecutor {
+  private static final int DESCRIPTORS = 3;
   private static final int MAX_EVENTS = 16;
   private static final int MAX_SPARE = 32;
 
@@ -36,9 +37,14 @@ final class Poller implements ThreadAwareExecutor {
 
   /** Throws a RuntimeException if none is spare and the process is out of descriptors. */
   static Poller acquire(MovableLoop user) {
-    Poller poller = Objects.requireNonNullElseGet(SPARE.poll(), Poller::new);
+    Poller poller = Objects.requireNonNullElseGet(SPARE.poll(), Poller::create);
     poller.user = user;
     return poller;
+  }
+
+  private static Poller create() {
+    DescriptorReserve.requireFree(DESCRIPTORS);
+    return new Poller();
   }
 
   IoHandler io() {
