@@ -247,11 +247,14 @@ public final class ProxySession {
     }
   }
 
-  /** A new primary keeps locks and transactions only briefly. The other sessions take turns. */
+  /** Idle sessions take turns, unless they have locks, which a new primary keeps only briefly. */
   private boolean mayMoveToPrimary(long now) {
     Backend primary = backends.primary(now);
     return primary != null
-        && (primary.opening.get() < MAX_OPENING || transaction.exists() || store.hasUserLocks());
+        && (primary.opening.get() < MAX_OPENING
+            || request != null
+            || transaction.exists()
+            || store.hasUserLocks());
   }
 
   private void inspect(Leg leg, long now) {

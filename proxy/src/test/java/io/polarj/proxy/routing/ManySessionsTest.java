@@ -25,7 +25,7 @@ final class ManySessionsTest extends ScriptedCluster {
   private void promoteBeside(List<Client> crowd) {
     Client other = client;
     client = crowd.getFirst();
-    promote("b");
+    promote("b", "c");
     crowd.forEach(Client::tick);
     client = other;
   }
@@ -76,6 +76,18 @@ final class ManySessionsTest extends ScriptedCluster {
 
     assertThat(client.query("INSERT").node).isEqualTo("b");
     assertThat(client.session.awaitsCommand()).isFalse();
+  }
+
+  @Test
+  void aReadOnAReplicaNeedsNoTurnSoThatKillFindsIt() {
+    topology("a", "c");
+    List<Client> crowd = crowd(MAX_OPENING);
+    assertThat(client.query("SELECT").node).isEqualTo("c");
+    promoteBeside(crowd);
+
+    client.tick();
+
+    assertThat(client.links).extracting(link -> link.node).containsExactly("c", "b");
   }
 
   @Test
