@@ -1,6 +1,7 @@
 package io.polarj.proxy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -20,6 +21,8 @@ import io.polarj.proxy.routing.CommitPositions;
 import io.polarj.proxy.routing.Drain;
 import io.polarj.proxy.routing.Locality;
 import io.polarj.sql.memory.MemoryPool;
+import io.polarj.sql.protocol.UnservedClients;
+import io.polarj.sql.protocol.loop.DescriptorReserve;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -180,6 +183,12 @@ public final class ProxyServer implements AutoCloseable {
         positions::linkClosed);
   }
 
+  private void serveOnSharedLoop(Channel client, Runnable onClose) {
+    DescriptorReserve.requireFree(1); // For its link to the primary.
+    EventLoop loop = group.next();
+    loop.execute(() -> serve(client, loop, null, onClose));
+  }
+
   private void serveOnOwnThread(Channel client, Runnable onClose) {
     ClientThread thread = new ClientThread();
     threads.add(thread);
@@ -188,11 +197,15 @@ public final class ProxyServer implements AutoCloseable {
 
   /** Serves an unregistered channel, which may have been accepted elsewhere. */
   public void accept(Channel client, Runnable onClose) {
-    if (shared.localNodes().isEmpty()) {
-      EventLoop loop = group.next();
-      loop.execute(() -> serve(client, loop, null, onClose));
-    } else {
-      serveOnOwnThread(client, onClose);
+    try {
+      if (shared.localNodes().isEmpty()) {
+        serveOnSharedLoop(client, onClose);
+      } else {
+        serveOnOwnThread(client, onClose);
+      }
+    } catch (ChannelException e) {
+      UnservedClients.refuse(client, e);
+      onClose.run();
     }
   }
 

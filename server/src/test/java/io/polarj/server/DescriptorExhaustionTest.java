@@ -1,6 +1,7 @@
 package io.polarj.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.Unpooled;
 import io.polarj.server.cluster.TestPorts;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Takes all free descriptors from a running cluster, and connects to every TCP port on which the
@@ -149,6 +152,45 @@ final class DescriptorExhaustionTest {
       }
       assertThat(holder.run("SELECT RELEASE_LOCK('gate')").values()).containsExactly("1");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theProxyRefusesClientsThatWouldTakeItsLastDescriptors(boolean processes) throws Exception {
+    Files.writeString(data.resolve(Settings.FILE), Tool.SMALL + "max.connections = 2000\n");
+    int port = TestPorts.freeBase();
+    String up = "up --detach --readers 0 --port " + port + (processes ? " --processes" : "");
+    Tool.run(up.split(" ", -1), "--data", data.toString()).done();
+    String pid = Files.readString(data.resolve("polarj.pid")).strip();
+    String proxy = processes ? ownerOf(port + 99, pid) : pid;
+    long limit = 2 * openFiles(proxy);
+    Program.run("prlimit", "--pid", proxy, "--nofile=" + limit + ":");
+    String url = "jdbc:mariadb://127.0.0.1:" + (port + 99) + "/?user=root&sslMode=disable";
+    List<SqlSession> clients = new ArrayList<>();
+    try {
+      assertThatThrownBy(
+              () -> {
+                while (clients.size() < limit) {
+                  clients.add(SqlSession.open(url));
+                }
+              })
+          .hasMessageContaining("Too many connections: the server has reached its limit on open");
+      clients.getFirst().run("CREATE DATABASE d");
+    } finally {
+      for (SqlSession client : clients) {
+        client.close();
+      }
+    }
+  }
+
+  private static String ownerOf(int port, String supervisor) throws IOException {
+    ProcessHandle parent = ProcessHandle.of(Long.parseLong(supervisor)).orElseThrow();
+    for (ProcessHandle child : parent.children().toList()) {
+      if (listeningPorts("" + child.pid()).contains(port)) {
+        return "" + child.pid();
+      }
+    }
+    throw new AssertionError("no role listens on port " + port);
   }
 
   private static long openFiles(String pid) throws IOException {

@@ -11,7 +11,6 @@ import io.netty.util.AttributeKey;
 import io.polarj.platform.net.Listeners;
 import io.polarj.sql.protocol.loop.ConnectionThreads;
 import io.polarj.sql.session.move.DrainPhase;
-import io.polarj.sql.session.move.Mobility;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -215,17 +214,8 @@ public final class MySqlServer implements AutoCloseable {
     return awaitEnd(clients().values(), limit.minusNanos(System.nanoTime() - start));
   }
 
-  /** Idle sessions leave in this order, so no transaction waits behind those that hold nothing. */
   private DrainPhase announce(DrainPhase phase) {
-    List<ServedConnection> free = new ArrayList<>();
-    for (ServedConnection client : clients().keySet()) {
-      if (client.moveState().mobility() == Mobility.FREE) {
-        free.add(client);
-      } else {
-        client.drain(phase);
-      }
-    }
-    free.forEach(client -> client.drain(phase));
+    clients().keySet().forEach(client -> client.drain(phase));
     return phase;
   }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /** Disconnects the clients whose event loop cannot be created, as without free descriptors. */
 @NullMarked
-final class UnservedClients {
+public final class UnservedClients {
   private static final Logger LOG = LoggerFactory.getLogger(UnservedClients.class);
   private static final ConnectionFailures FAILURES = new ConnectionFailures("serve a client");
   private static final byte[] TEXT =
@@ -24,7 +24,7 @@ final class UnservedClients {
   private UnservedClients() {}
 
   /** Sends MySQL error 1040 in place of the greeting, unless that would need a loop. */
-  static void refuse(Channel client, Throwable cause) {
+  public static void refuse(Channel client, Throwable cause) {
     FAILURES.report(cause);
     if (client instanceof UnixChannel socket && !client.hasAttr(MySqlServer.RELAYED_CLIENT)) {
       ByteBuffer packet = ByteBuffer.allocateDirect(7 + TEXT.length).order(ByteOrder.LITTLE_ENDIAN);

@@ -14,14 +14,16 @@ import org.jspecify.annotations.NullMarked;
  * wait with all their descriptors for a primary, whose promotion needs some too. Thread-safe.
  */
 @NullMarked
-final class DescriptorReserve {
+public final class DescriptorReserve {
   private static final int MAX_RESERVED = 256;
   private static final int MAX_SHARE_OF_LIMIT = 8;
 
   private DescriptorReserve() {}
 
-  /** Throws a RuntimeException unless that many descriptors are free outside the reserve. */
-  static void requireFree(int count) {
+  /**
+   * Throws a {@link ChannelException} unless that many descriptors are free outside the reserve.
+   */
+  public static void requireFree(int count) {
     if (Epoll.isAvailable()
         && ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os) {
       long limit = os.getMaxFileDescriptorCount();
