@@ -214,6 +214,11 @@ final class ClientHandler extends ChannelInboundHandlerAdapter
     return session.awaitsCommand();
   }
 
+  @Override
+  public boolean holdsState() {
+    return session.holdsState();
+  }
+
   private void throttle() {
     if (compression != null) {
       compression.deliver();

@@ -32,6 +32,9 @@ final class ClientThread {
 
     /** Whether the client is logged in and has no command in progress. */
     boolean awaitsCommand();
+
+    /** See {@link MovableLoop#releaseThread}. */
+    boolean holdsState();
   }
 
   private final MovableLoop loop = new MovableLoop();
@@ -85,7 +88,8 @@ final class ClientThread {
       } else if (System.nanoTime() - lastWorkNanos >= retainNanos
           && jobs.isEmpty()
           && client.awaitsCommand()) {
-        loop.releaseThread(() -> !jobs.isEmpty() || client.disconnected(), this::drive);
+        loop.releaseThread(
+            client.holdsState(), () -> !jobs.isEmpty() || client.disconnected(), this::drive);
         return;
       }
     }

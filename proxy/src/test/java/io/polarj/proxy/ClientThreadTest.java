@@ -30,6 +30,11 @@ class ClientThreadTest implements ClientThread.Client {
     return false;
   }
 
+  @Override
+  public boolean holdsState() {
+    return false;
+  }
+
   @BeforeEach
   void start() {
     thread.start(() -> this);

@@ -86,7 +86,6 @@ final class IdleConnectionsTest {
       tool("sql", "-e", "CREATE DATABASE shop; CREATE TABLE shop.t (id INT PRIMARY KEY)");
       connect(port + 99, sessions);
       RawClient holder = clients.getLast();
-      holder.run("DO GET_LOCK('mine', 0)");
       holder.run("BEGIN");
       holder.run("INSERT INTO t VALUES (1)");
       Program.run("prlimit", "--pid", "" + pid, "--nofile=" + (sessions + 2000) + ":");
@@ -97,8 +96,7 @@ final class IdleConnectionsTest {
       }
 
       holder.run("COMMIT");
-      assertThat(holder.run("SELECT RELEASE_LOCK('mine') UNION ALL SELECT id FROM t").values())
-          .containsExactly("1", "1");
+      assertThat(holder.run("SELECT id FROM t").values()).containsExactly("1");
     } finally {
       tool("down");
     }

@@ -221,6 +221,11 @@ public final class ProxySession {
     return !closed && status != null && request == null;
   }
 
+  /** Whether the session has locks, a transaction or state that only the primary knows. */
+  public boolean holdsState() {
+    return transaction.exists() || store.hasUserLocks() || primaryWithholds;
+  }
+
   /** Whether the session only waits for its client, so that one tick per second suffices. */
   public boolean idle() {
     return awaitsCommand() && drain == null && legs.home() != null && legs.home().ready;
@@ -251,10 +256,7 @@ public final class ProxySession {
   private boolean mayMoveToPrimary(long now) {
     Backend primary = backends.primary(now);
     return primary != null
-        && (primary.opening.get() < MAX_OPENING
-            || request != null
-            || transaction.exists()
-            || store.hasUserLocks());
+        && (primary.opening.get() < MAX_OPENING || request != null || holdsState());
   }
 
   private void inspect(Leg leg, long now) {

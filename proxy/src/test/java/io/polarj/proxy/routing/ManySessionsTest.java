@@ -91,6 +91,13 @@ final class ManySessionsTest extends ScriptedCluster {
   }
 
   @Test
+  void stateThatOnlyThePrimaryKnowsMustLeaveFirst() {
+    assertThat(client.session.holdsState()).isFalse();
+    client.run("CREATE TEMPORARY TABLE", WITHHOLDING);
+    assertThat(client.session.holdsState()).isTrue();
+  }
+
+  @Test
   void aUserLockNeedsNoTurn() {
     client.run("DO", IDLE, set(Kind.USER_LOCKS.key(), 1));
     promoteBeside(crowd(MAX_OPENING));

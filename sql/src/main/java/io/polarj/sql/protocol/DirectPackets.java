@@ -85,7 +85,10 @@ final class DirectPackets implements PacketChannel {
   /** See {@link BlockingChannel#releaseThreadIfIdle}. Call it after {@link #prepareRead}. */
   boolean releaseThreadIfIdle(long idleSeconds, Runnable resume) {
     return io.releaseThreadIfIdle(
-        idleSeconds, () -> progress() != 0 || drained.getAsBoolean(), resume);
+        idleSeconds,
+        /* holdsState= */ false,
+        () -> progress() != 0 || drained.getAsBoolean(),
+        resume);
   }
 
   @Override

@@ -37,6 +37,7 @@ final class IdleWatch implements MovableLoop.Host, ResumeQueue.Waiter {
   private final IoEventLoop thread = THREADS.next();
   private final ResumeQueue queue = QUEUES.computeIfAbsent(thread, ResumeQueue::new);
   private final MovableLoop loop;
+  private final boolean holdsState;
   private final BooleanSupplier needsThread;
   private final Runnable resume;
   private final AtomicBoolean runPending = new AtomicBoolean(true);
@@ -44,8 +45,9 @@ final class IdleWatch implements MovableLoop.Host, ResumeQueue.Waiter {
   private long timerDeadline = MovableLoop.NO_DEADLINE;
   private boolean ended;
 
-  IdleWatch(MovableLoop loop, BooleanSupplier needsThread, Runnable resume) {
+  IdleWatch(MovableLoop loop, boolean holdsState, BooleanSupplier needsThread, Runnable resume) {
     this.loop = loop;
+    this.holdsState = holdsState;
     this.needsThread = needsThread;
     this.resume = resume;
   }
@@ -85,7 +87,7 @@ final class IdleWatch implements MovableLoop.Host, ResumeQueue.Waiter {
       setTimer(deadline);
     }
     if (busy) {
-      queue.addBackground(this);
+      queue.addBackground(this, /* first= */ holdsState);
     }
   }
 

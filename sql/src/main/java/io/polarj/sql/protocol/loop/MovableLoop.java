@@ -154,10 +154,13 @@ public final class MovableLoop extends AbstractScheduledEventExecutor implements
    * Tasks then run on a shared thread, and must not block. {@code resume} runs inside the loop, on
    * a {@linkplain ConnectionThreads thread of its own}, once a socket has an event, or {@linkplain
    * ResumeQueue in turn} once the tasks have made {@code needsThread} true.
+   *
+   * @param holdsState whether the session has locks or other state that a switchover must move
+   *     within a deadline. It then takes the next turn.
    */
-  public void releaseThread(BooleanSupplier needsThread, Runnable resume) {
+  public void releaseThread(boolean holdsState, BooleanSupplier needsThread, Runnable resume) {
     Poller poller = poller();
-    IdleWatch watch = new IdleWatch(this, needsThread, resume);
+    IdleWatch watch = new IdleWatch(this, holdsState, needsThread, resume);
     detachSockets();
     leave();
     host(watch);

@@ -24,7 +24,7 @@ final class ResumeQueue {
   static final Duration TURN_LIMIT = Duration.ofMillis(100);
 
   private static final ConnectionFailures FAILURES =
-      new ConnectionFailures("resume an idle connection");
+      new ConnectionFailures("resume an idle connection, which waits meanwhile");
 
   interface Waiter {
     /**
@@ -52,8 +52,11 @@ final class ResumeQueue {
   }
 
   /** A connection that is already waiting keeps its place. */
-  void addBackground(Waiter waiter) {
+  void addBackground(Waiter waiter, boolean first) {
     if (background.add(waiter)) {
+      if (first) {
+        background.addFirst(waiter);
+      }
       admit();
     }
   }

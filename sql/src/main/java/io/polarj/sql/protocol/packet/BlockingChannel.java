@@ -69,9 +69,10 @@ public final class BlockingChannel<M> {
   /**
    * Begins the wait of the next {@link #read}. Returns false once that would not wait any longer,
    * or {@code stop} holds. Returns true if the channel stays idle: the caller then no longer owns
-   * it, and {@code resume} runs on the next owner's thread.
+   * it, and {@code resume} runs on the next owner's thread. See {@link MovableLoop#releaseThread}.
    */
-  public boolean releaseThreadIfIdle(long timeoutSeconds, BooleanSupplier stop, Runnable resume) {
+  public boolean releaseThreadIfIdle(
+      long timeoutSeconds, boolean holdsState, BooleanSupplier stop, Runnable resume) {
     long start = System.nanoTime();
     long deadline = beginWait(start) + TimeUnit.SECONDS.toNanos(timeoutSeconds);
     BooleanSupplier due = () -> !inbox.isEmpty() || ended || stop.getAsBoolean();
@@ -80,6 +81,7 @@ public final class BlockingChannel<M> {
       if (untilIdle <= 0) {
         Future<?> timeout = loop.schedule(() -> {}, deadline - now, TimeUnit.NANOSECONDS);
         loop.releaseThread(
+            holdsState,
             () -> due.getAsBoolean() || timeout.isDone(),
             () -> {
               timeout.cancel(false);

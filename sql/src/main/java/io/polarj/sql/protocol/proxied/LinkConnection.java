@@ -125,6 +125,10 @@ final class LinkConnection implements ServedConnection {
     return move.dismissed();
   }
 
+  boolean holdsState() {
+    return move.state().mobility() != Mobility.FREE || state.withholds();
+  }
+
   void shutDown() {
     packets.shutDown();
   }

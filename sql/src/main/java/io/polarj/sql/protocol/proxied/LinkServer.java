@@ -72,7 +72,9 @@ public final class LinkServer {
 
   private static void drive(BlockingChannel<LinkFrame> io, ServedLink link) {
     Runnable resume = () -> drive(io, link);
-    while (!io.releaseThreadIfIdle(link.timeoutSeconds(), link::dismissed, resume) && link.step()) {
+    while (!io.releaseThreadIfIdle(
+            link.timeoutSeconds(), link.holdsState(), link::dismissed, resume)
+        && link.step()) {
       // Each step handles a frame.
     }
   }

@@ -41,6 +41,11 @@ public final class ServedLink {
     return connection != null && connection.dismissed();
   }
 
+  /** Whether the session would lose something if it failed to leave a draining node in time. */
+  boolean holdsState() {
+    return connection != null && connection.holdsState();
+  }
+
   /** How long the next step waits for its frame. */
   long timeoutSeconds() {
     return connection == null ? OPEN_TIMEOUT_SECONDS : connection.timeoutSeconds();

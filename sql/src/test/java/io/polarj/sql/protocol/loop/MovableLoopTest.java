@@ -66,7 +66,7 @@ final class MovableLoopTest {
     turns.incrementAndGet();
     loop.run(0);
     if (channel.isOpen()) {
-      loop.releaseThread(() -> !channel.isOpen(), this::serve);
+      loop.releaseThread(/* holdsState= */ false, () -> !channel.isOpen(), this::serve);
       releases.release();
     } else {
       loop.terminate();

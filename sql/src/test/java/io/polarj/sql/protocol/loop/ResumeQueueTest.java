@@ -46,6 +46,10 @@ final class ResumeQueueTest {
     return Stream.generate(Connection::new).limit(count).toList();
   }
 
+  private void addLast(Connection connection) {
+    queue.addBackground(connection, /* first= */ false);
+  }
+
   private void finish(int index) {
     running.remove(index).run();
     thread.runPendingTasks();
@@ -60,8 +64,8 @@ final class ResumeQueueTest {
   @Test
   void theWorkOfASwitchoverTakesTurnsInOrder() {
     List<Connection> all = connections(1000);
-    all.forEach(queue::addBackground);
-    all.reversed().stream().limit(900).forEach(queue::addBackground);
+    all.forEach(this::addLast);
+    all.reversed().stream().limit(900).forEach(this::addLast);
 
     while (resumed.size() < all.size()) {
       assertThat(running).hasSize(ResumeQueue.MAX_TURNS);
@@ -73,7 +77,7 @@ final class ResumeQueueTest {
   @Test
   void aCommandOvertakesTheQueueAndNeedsNoTurn() {
     List<Connection> all = connections(100);
-    all.forEach(queue::addBackground);
+    all.forEach(this::addLast);
 
     queue.addUrgent(all.getLast());
 
@@ -81,8 +85,19 @@ final class ResumeQueueTest {
   }
 
   @Test
+  void aTransactionTakesTheNextTurn() {
+    connections(100).forEach(this::addLast);
+    Connection holder = new Connection();
+
+    queue.addBackground(holder, /* first= */ true);
+    finish(0);
+
+    assertThat(resumed).hasSize(ResumeQueue.MAX_TURNS + 1).endsWith(holder);
+  }
+
+  @Test
   void blockedWorkLosesItsTurnOnlyOnce() {
-    connections(1000).forEach(queue::addBackground);
+    connections(1000).forEach(this::addLast);
 
     elapse(ResumeQueue.TURN_LIMIT);
     finish(0);
@@ -125,7 +140,7 @@ final class ResumeQueueTest {
             finish(random.nextInt(running.size()));
           }
         }
-        default -> queue.addBackground(some);
+        default -> queue.addBackground(some, random.nextBoolean());
       }
       idle.removeAll(resumed);
     }
