@@ -6,6 +6,7 @@ import io.polarj.sql.protocol.loop.MovableLoop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,6 +24,9 @@ import org.slf4j.LoggerFactory;
 final class ClientThread {
   private static final Logger LOG = LoggerFactory.getLogger(ClientThread.class);
   private static final long LINGER_SECONDS = 5;
+
+  /** The first tick may come at any moment, so a whole period takes two. */
+  private static final int FULL_PERIOD = 2;
 
   /** The state of the client's connections. Called on the loop. */
   interface Client {
@@ -43,7 +47,10 @@ final class ClientThread {
   /** The thread that has left the loop for a job. Clearing this grants the loop. */
   private final AtomicReference<Thread> away = new AtomicReference<>();
 
-  private volatile boolean jobSeenByTick;
+  /** Since the last event of a socket or the start of the last job, up to {@link #FULL_PERIOD}. */
+  private final AtomicInteger ticks = new AtomicInteger();
+
+  private volatile boolean hasThread;
 
   // Confined to the loop.
   private Client client;
@@ -71,23 +78,20 @@ final class ClientThread {
   /** Work that no socket has caused, such as a move to another node, does not retain the thread. */
   private void drive() {
     loop.enter();
+    hasThread = true;
     boolean hadEvent = false;
-    long lastWorkNanos = System.nanoTime();
     while (!jobs.isEmpty() || !finished()) {
       if (!jobs.isEmpty()) {
         if (!runJob(jobs.remove())) {
           return;
         }
-        lastWorkNanos = System.nanoTime();
-        continue;
-      }
-      long retainNanos = hadEvent || !client.awaitsCommand() ? MovableLoop.IDLE_NANOS : 0;
-      if (loop.run(retainNanos)) {
+      } else if (runLoop(/* waits= */ hadEvent || !client.awaitsCommand())) {
         hadEvent = true;
-        lastWorkNanos = System.nanoTime();
-      } else if (System.nanoTime() - lastWorkNanos >= retainNanos
+        ticks.set(0);
+      } else if ((!hadEvent || ticks.get() == FULL_PERIOD)
           && jobs.isEmpty()
           && client.awaitsCommand()) {
+        hasThread = false;
         loop.releaseThread(
             client.holdsState(), () -> !jobs.isEmpty() || client.disconnected(), this::drive);
         return;
@@ -95,6 +99,11 @@ final class ClientThread {
     }
     loop.terminate();
     jobs.forEach(Runnable::run); // Closing the last channels may have ended links.
+  }
+
+  /** Returns whether a socket had an event. A {@link #tick} ends the wait of an idle client. */
+  private boolean runLoop(boolean waits) {
+    return waits ? loop.run() : loop.run(0);
   }
 
   /** After the client has gone, its links get a moment to send their last frames. */
@@ -108,7 +117,7 @@ final class ClientThread {
 
   /** Returns false if this thread was replaced meanwhile. */
   private boolean runJob(Runnable job) {
-    jobSeenByTick = false;
+    ticks.set(0);
     leaveLoop();
     job.run();
     return reenterLoop();
@@ -170,12 +179,14 @@ final class ClientThread {
     loop.wakeUp();
   }
 
-  /** Replaces a thread whose job has run since the previous tick. */
+  /**
+   * Replaces a thread whose job has run since the previous tick, and lets an idle one leave. Only
+   * one thread may call this.
+   */
   void tick() {
-    if (jobSeenByTick) {
+    if (hasThread && (ticks.get() == FULL_PERIOD || ticks.incrementAndGet() == FULL_PERIOD)) {
       replaceIfBusy();
-    } else {
-      jobSeenByTick = true;
+      loop.wakeUp();
     }
   }
 

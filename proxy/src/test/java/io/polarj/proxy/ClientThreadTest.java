@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 class ClientThreadTest implements ClientThread.Client {
   private final ClientThread thread = new ClientThread();
   private boolean ended;
+  private boolean awaitsCommand;
 
   @Override
   public boolean disconnected() {
@@ -27,7 +28,7 @@ class ClientThreadTest implements ClientThread.Client {
 
   @Override
   public boolean awaitsCommand() {
-    return false;
+    return awaitsCommand && !ended;
   }
 
   @Override
@@ -85,6 +86,18 @@ class ClientThreadTest implements ClientThread.Client {
 
     release.complete(null);
     assertThat(keptLoop.get()).isFalse();
+  }
+
+  @Test
+  void jobThatNoClientHasAskedForRetainsNoThread() throws Exception {
+    thread.eventLoop().submit(() -> awaitsCommand = true).get();
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(job(Thread::currentThread).get().getName()).startsWith("mysql-");
+      while (!loopThread().getName().startsWith("idle-connections")) {
+        Thread.onSpinWait();
+      }
+    }
   }
 
   @Test

@@ -108,7 +108,15 @@ public final class MovableLoop extends AbstractScheduledEventExecutor implements
   public boolean run(long nanos) {
     long limit = ticker().nanoTime() + nanos;
     long scheduled = nextDeadline();
-    long deadline = scheduled == NO_DEADLINE ? limit : Math.min(scheduled, limit);
+    return run(nanos > 0, scheduled == NO_DEADLINE ? limit : Math.min(scheduled, limit));
+  }
+
+  /** As {@link #run(long)} without a limit, which saves the kernel a timer for each wait. */
+  public boolean run() {
+    return run(/* waits= */ true, nextDeadline());
+  }
+
+  private boolean run(boolean waits, long deadline) {
     int events =
         poller()
             .io()
@@ -116,7 +124,7 @@ public final class MovableLoop extends AbstractScheduledEventExecutor implements
                 new IoHandlerContext() {
                   @Override
                   public boolean canBlock() {
-                    return nanos > 0 && tasks.isEmpty();
+                    return waits && tasks.isEmpty();
                   }
 
                   @Override
