@@ -288,6 +288,8 @@ final class Cluster implements AutoCloseable {
       replica.close();
       assertThat(replica.files().attempts()).as("attempts of a replica to write (R2)").isZero();
     }
+    // A replica that stops while it attaches cannot detach, and its lease holds the final flush.
+    skipTimeUntil(() -> replication.replicas().isEmpty());
     stopPrimary(false);
   }
 }
