@@ -14,6 +14,7 @@ import io.polarj.engine.fault.FaultyFileSystem;
 import io.polarj.engine.instance.EngineConfig;
 import io.polarj.engine.instance.PrimaryEngine;
 import io.polarj.engine.instance.StoredDatabase;
+import io.polarj.engine.kernel.RedoLog;
 import io.polarj.engine.lsm.block.Keys;
 import io.polarj.engine.lsm.block.LsmSizes;
 import io.polarj.engine.lsm.extent.Extent;
@@ -44,7 +45,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -312,21 +312,19 @@ class LsmModelTest {
 
   @Test
   void flushLeavesOnlyAFewPagesOfRedoAheadOfACommit() {
-    LongAccumulator longestWrite = new LongAccumulator(Math::max, 0);
+    LongAccumulator backlog = new LongAccumulator(Math::max, 0);
     engine
         .diagnostics()
         .withoutLsmMaintenance(() -> {
           put(1, 800 << 10);
           engine.kernel().flushAndCheckpoint();
-          AtomicLong durable = new AtomicLong(engine.redo().durableLsn());
-          engine
-              .kernel()
-              .redo()
-              .onDurable(lsn -> longestWrite.accumulate(lsn - durable.getAndSet(lsn)));
+          RedoLog redo = engine.kernel().redo();
+          // In this order, a delay between the two reads can only lower the difference.
+          files.observe((_, _, _) -> backlog.accumulate(redo.newestLsn() - redo.durableLsn()));
           engine.diagnostics().flushMemtables();
-          engine.kernel().redo().flush();
+          redo.flush();
         });
-    assertThat(longestWrite.get()).isBetween(1L, 10L * PageLayout.PAGE_BYTES);
+    assertThat(backlog.get()).isBetween(1L, 10L * PageLayout.PAGE_BYTES);
   }
 
   @Test
