@@ -58,7 +58,7 @@ public interface PolarFile extends AutoCloseable {
    * Like {@link #writeAsync}, but it may overlap earlier writes of this kind that are still in
    * flight. It completes after them, fails if one of them does, and is then never overwritten by
    * them. The source may change once the call returns. The file must not be resized or written in
-   * other ways meanwhile.
+   * other ways meanwhile. Other handles may be opened, read and closed.
    */
   default void writeInOrder(long offset, MemorySegment source, IoCallback done) {
     done.completed(new PfsException(Errno.ENOTSUP, path() + ": ordered writes"));

@@ -8,7 +8,12 @@ import java.util.concurrent.locks.StampedLock;
  * The growth lock is taken first and released last, by the same thread. The I/O lock may be
  * released by any thread, since transfers complete anywhere.
  */
-record FileLocks(InodeState state, long stamp, boolean growing) implements AutoCloseable {
+record FileLocks(InodeState state, long stamp, boolean growing, Runnable afterRelease)
+    implements AutoCloseable {
+  private FileLocks(InodeState state, long stamp, boolean growing) {
+    this(state, stamp, growing, () -> {});
+  }
+
   /** For transfers within allocated blocks. */
   static FileLocks shared(InodeState state) {
     return new FileLocks(state, state.io().readLock(), false);
@@ -39,6 +44,10 @@ record FileLocks(InodeState state, long stamp, boolean growing) implements AutoC
     return new FileLocks(state, state.io().writeLock(), true);
   }
 
+  FileLocks withAfterRelease(Runnable action) {
+    return new FileLocks(state, stamp, growing, action);
+  }
+
   boolean isExclusive() {
     return StampedLock.isWriteLockStamp(stamp);
   }
@@ -49,5 +58,6 @@ record FileLocks(InodeState state, long stamp, boolean growing) implements AutoC
     if (growing) {
       state.growth().unlock();
     }
+    afterRelease.run();
   }
 }

@@ -15,6 +15,7 @@ import io.polarj.platform.disk.IoCallback;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.Function;
 
 /**
@@ -31,6 +32,13 @@ final class VolumeFile implements PolarFile {
   private final int blockBytes;
   private final FileTransfer transfer;
   private final AtomicBoolean open = new AtomicBoolean(true);
+
+  /**
+   * Shared by this handle's operations, and taken for good by {@link #close}. Closing must not lock
+   * the file itself, which would fail the ordered writes of other handles.
+   */
+  private final StampedLock operations = new StampedLock();
+
   private volatile InodeState inode;
 
   /** On a read-only mount, the file's state as of the last journal poll that a read used. */
@@ -90,6 +98,10 @@ final class VolumeFile implements PolarFile {
     return version;
   }
 
+  private PfsException closed() {
+    return new PfsException(Errno.EBADF, path + " is closed");
+  }
+
   private PfsException removed() {
     return new PfsException(Errno.ESTALE, path + " was removed by the writer");
   }
@@ -108,7 +120,7 @@ final class VolumeFile implements PolarFile {
 
   private InodeState state() throws PfsException {
     if (!open.get()) {
-      throw new PfsException(Errno.EBADF, path + " is closed");
+      throw closed();
     }
     metadata.checkOpen();
     InodeState known = inode;
@@ -135,9 +147,17 @@ final class VolumeFile implements PolarFile {
   private FileLocks hold(Function<InodeState, FileLocks> locker) throws PfsException {
     while (true) {
       FileLocks hold = locker.apply(state());
+      if (hold == null) {
+        return null;
+      }
       boolean valid = false;
       try {
-        valid = hold == null || hold.state() == state();
+        long operation = operations.tryReadLock();
+        if (operation == 0) {
+          throw closed();
+        }
+        hold = hold.withAfterRelease(() -> operations.unlockRead(operation));
+        valid = hold.state() == state();
         if (valid) {
           return hold;
         }
@@ -698,7 +718,7 @@ final class VolumeFile implements PolarFile {
   @Override
   public void close() throws IOException {
     if (open.compareAndSet(true, false)) {
-      inode.awaitTransfers();
+      var _ = operations.writeLock();
       metadata.closed(inode);
     }
   }

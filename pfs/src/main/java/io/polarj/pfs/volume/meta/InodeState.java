@@ -124,14 +124,6 @@ public final class InodeState {
     return locks().writes;
   }
 
-  /** Waits for the transfers in flight. */
-  public void awaitTransfers() {
-    if (locks != null) {
-      long stamp = io().writeLock();
-      io().unlockWrite(stamp);
-    }
-  }
-
   /** Created lazily, because most files are never read or written. */
   private static final class Locks {
     final StampedLock io = new StampedLock();
