@@ -30,6 +30,13 @@ public record ReplicationSettings(
     long applyStepBytes) {
   private static final long MILLI = 1_000_000L;
 
+  /**
+   * The primary sees progress only after a step, so a replica that needs {@code stallMillis} for
+   * one is evicted. A group that exceeds a step is read twice, and those of long values have 16
+   * pages.
+   */
+  private static final long APPLY_STEP_BYTES = 320 << 10;
+
   public ReplicationSettings {
     require(heartbeatMillis >= 1, "heartbeatMillis", heartbeatMillis, "at least 1");
     require(
@@ -61,7 +68,8 @@ public record ReplicationSettings(
   }
 
   public static ReplicationSettings defaults() {
-    return new ReplicationSettings(2_000, 400, 200, 1_000, 2_000, 10_000, 256L << 20, 64, 4L << 20);
+    return new ReplicationSettings(
+        2_000, 400, 200, 1_000, 2_000, 10_000, 256L << 20, 64, APPLY_STEP_BYTES);
   }
 
   public ReplicationSettings withLease(long millis, long marginMillis, long heartbeat) {
