@@ -42,8 +42,11 @@ import org.slf4j.LoggerFactory;
 final class Scenario {
   private static final Logger LOG = LoggerFactory.getLogger(Scenario.class);
 
-  /** A failover takes 3 s on several hosts. The rest covers think times and reconnecting. */
-  private static final Duration PARTITION_PAUSE_LIMIT = Duration.ofSeconds(5);
+  /**
+   * A failover takes 3 s on several hosts. The new primary may flush no page for another 2.4 s, in
+   * which a small buffer pool can fill. The rest covers think times and reconnecting.
+   */
+  private static final Duration PARTITION_PAUSE_LIMIT = Duration.ofSeconds(7);
 
   private static final List<Role> ROLES =
       List.of(Role.NODE, Role.CHUNKSERVER, Role.POLARCTRL, Role.PROXY);
