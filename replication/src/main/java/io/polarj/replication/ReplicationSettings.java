@@ -32,8 +32,8 @@ public record ReplicationSettings(
 
   /**
    * The primary sees progress only after a step, so a replica that needs {@code stallMillis} for
-   * one is evicted. A group that exceeds a step is read twice, and those of long values have 16
-   * pages.
+   * one is evicted. A group that exceeds a step is read repeatedly, so a step must hold the 16
+   * pages that a long value logs at once.
    */
   private static final long APPLY_STEP_BYTES = 320 << 10;
 
