@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Measures and prints the README's table: PolarJ beside Galera, MariaDB and DuckDB. It takes about an
-# hour, and skips the parts that DIRECTORY already has.
+# Measures and prints the README's table: PolarJ beside Galera, MariaDB and DuckDB. It takes 60 to 100
+# minutes, and skips the parts that DIRECTORY already has.
 #   bench/readme.sh DIRECTORY DUCKDB_DRIVER
 # Environment, with defaults: LARGE_ROWS=10000000 SCALE=1, and that of bench/headline.sh.
 set -euo pipefail
