@@ -3,7 +3,8 @@
 #   bench/file-systems.sh DIRECTORY [TARGET...]
 # Targets: host library fuse ceph (default: all). The last two need root, and the plot needs gnuplot.
 # DIRECTORY gets a file of figures for each target, and report.md and plot.svg for all of them.
-# Environment, with defaults: MILLIS=4000 WARMUP_MILLIS=1000 for each of 48 loads, and PORT=3406.
+# Environment, with defaults: MILLIS=4000 WARMUP_MILLIS=1000 for each of 48 loads, PORT=3406 and
+#   CACHES=DIRECTORY/caches
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bench/cluster-functions"
@@ -13,7 +14,7 @@ usage() { sed -n '2,/^set/{/^#/p}' "$0"; exit 2; }
 directory=$(realpath -m -- "$1")
 shift
 for target; do [[ " $all " = *" $target "* ]] || usage; done
-port=${PORT:-3406} data=$directory/data
+port=${PORT:-3406} data=$directory/data caches=${CACHES:-$directory/caches}
 [ ! -e "$data" ] || { echo "$data exists. Stop the server that uses it, and delete it." >&2; exit 1; }
 mkdir -p "$directory"
 
@@ -25,9 +26,9 @@ measure() { # KIND PATH
 }
 
 start_polarfs() {
-  prepare_caches "$home" "$directory/caches"
+  prepare_caches "$home" "$caches"
   trap 'remove_cluster "$home" "$data"' EXIT
-  start_cluster "$home" "$directory/caches" "$data" "$port" --processes --readers 0
+  start_cluster "$home" "$caches" "$data" "$port" --processes --readers 0
   "$home/bin/polarj" pfs mkfs --data "$data" --volume bench --size 1G >/dev/null
 }
 
