@@ -41,7 +41,9 @@ else
     LATER_WARMUP="$LATER_WARMUP" MAX_WARMUP="$MAX_WARMUP" WORKLOADS="$WORKLOADS" \
     "$home/bench/delay.sh" "$directory/galera")
   for server; do
-    cluster=(--package "$server")
+    # The sizes of bench/headline.sh. Each host would otherwise size itself for the whole machine.
+    cluster=(--package "$server" --set buffer.pool.size=512M --set replica.buffer.pool.size=256M
+      --set redo.age.max=512M)
     [ "$server" != galera ] || cluster=()
     "$home/bin/polarj" bench round-trips --rtt "$RTT" --in "$directory" "${cluster[@]}" \
       --exec "bash -c ${again@Q}"
