@@ -143,6 +143,13 @@ final class ChangeBufferTest {
     expected.remove(1000 * (2900 + round));
   }
 
+  /** Keeps purge, whose removals count as changes too, from running until the transaction ends. */
+  private Transaction holdPurge() {
+    Transaction reader = begin(engine);
+    Fixture.n(engine, reader, 0);
+    return reader;
+  }
+
   private void assertIndex(Engine node) {
     Transaction transaction = node.begin(IsolationLevel.REPEATABLE_READ, true);
     assertThat(Fixture.ids(node, transaction, BY_N, KeyRange.ALL, false, true))
@@ -208,8 +215,7 @@ final class ChangeBufferTest {
 
   @Test
   void aBufferedRemovalSparesAnEntryThatIsLiveAgain() {
-    Transaction holdsPurge = begin(engine);
-    Fixture.n(engine, holdsPurge, 0);
+    Transaction holdsPurge = holdPurge();
     cold(() -> {
       run(engine, t -> setN(engine, t, 1000, 500L));
       run(engine, t -> setN(engine, t, 1000, 1_000_000L));
@@ -243,8 +249,7 @@ final class ChangeBufferTest {
       assertThat(counter("merges")).isEqualTo(1);
     });
     assertConsistent();
-    Transaction holdsPurge = begin(engine);
-    Fixture.n(engine, holdsPurge, 0);
+    Transaction holdsPurge = holdPurge();
     long leaves = tree().check().leaves();
     run(
         engine,
@@ -336,8 +341,10 @@ final class ChangeBufferTest {
     try (LatchedLeaf first = tree().latchLeafFrom(null, null)) {
       bookmark = first.bookmark();
     }
+    holdPurge();
     cold(() -> {
       changeRows(0);
+      engine.diagnostics().purgeNow();
       assertThat(counter("changes")).isEqualTo(4);
       try (IndexLeaf again = bookmark.latchIfUnchanged()) {
         assertThat(again).isNull();
