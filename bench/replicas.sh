@@ -32,15 +32,18 @@ sample() { # prints commits and CPU ticks
 }
 
 measure() { # REPLICAS
-  local ports reader before after
+  local ports reader writer before after
   ports=$(seq -s, $((port + 1)) $((port + $1)))
   "${load[@]}" oltp_point_select --mysql-port="$ports" --threads="$1" --rate=$((20 * $1)) --time=0 run >/dev/null &
   reader=$!
+  # A load that outlived its step would make up for the commits that it had missed.
+  "${load[@]}" oltp_write_only --mysql-port="$port" --threads=16 --rate="$rate" --time=0 run >/dev/null &
+  writer=$!
   sleep 10
   mapfile -t before < <(sample)
   sleep "$time"
   mapfile -t after < <(sample)
-  kill "$reader"
+  kill "$reader" "$writer"
   awk -v replicas="$1" -v time="$time" -v hz="$(getconf CLK_TCK)" -v commits=$((after[0] - before[0])) \
     -v ticks=$((after[1] - before[1])) 'BEGIN {
     printf "%d replicas: %d commits per second, %d us each\n", replicas, commits / time, ticks / hz * 1e6 / commits }'
@@ -53,7 +56,6 @@ sql 'CREATE DATABASE bench'
 "${load[@]}" oltp_write_only --mysql-port="$port" prepare >/dev/null
 # At full speed, the JIT compiler finishes sooner.
 "${load[@]}" oltp_write_only --mysql-port="$port" --threads=16 --time="${WARMUP:-90}" run >/dev/null
-"${load[@]}" oltp_write_only --mysql-port="$port" --threads=16 --rate="$rate" --time=0 run >/dev/null &
 running=${counts[0]}
 for count in "${counts[@]}"; do
   for (( ; running > count; running--)); do polarj reader remove "replica-$running" >/dev/null; done
