@@ -231,7 +231,7 @@ final class Views {
     if (behind == 0) {
       return disk;
     }
-    String lag = behind == 1 ? "1 replica is behind" : behind + " replicas are behind";
+    String lag = behind == 1 ? "1 copy is behind" : behind + " copies are behind";
     return disk.isEmpty() ? lag : disk + "; " + lag;
   }
 

@@ -61,7 +61,9 @@ record Founding(HostPlan plan, Networks networks, TopologyConnection topology, S
         }
         return "";
       } catch (IOException e) {
-        return "PolarCtrl, to learn whether this host's disks are new (" + e.getMessage() + ")";
+        return "the other hosts and PolarCtrl, to learn whether this host's disks are new ("
+            + e.getMessage()
+            + ")";
       }
     });
   }

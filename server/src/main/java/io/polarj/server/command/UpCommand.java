@@ -70,7 +70,7 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--processes",
       description =
-          "Give every role a process of its own (default: as last time; on with a topology).",
+          "Give every role a process of its own (default: on with a topology, else as last time).",
       negatable = true)
   private Boolean processes;
 

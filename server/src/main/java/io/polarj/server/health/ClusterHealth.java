@@ -90,7 +90,7 @@ public final class ClusterHealth {
         .map(member ->
             Finding.degraded(
                 member.name() + " does not serve",
-                "start its host if that is down, and run `polarj host wait`"))
+                "run `polarj host wait` while it restarts; if its host is down, start that first"))
         .findFirst();
   }
 

@@ -50,7 +50,8 @@ class JobProcessTest {
         .succeedsWithin(LIMIT)
         .isEqualTo(
             new JobResult.Failed(
-                "name the backup target with --to or --from, or set backup.target or backup.archive"));
+                "name the backup target with --to or --from, or give --data a cluster that sets"
+                    + " backup.target or backup.archive"));
   }
 
   @Test

@@ -59,7 +59,8 @@ abstract class TargetOptions {
     String location = target != null ? target : BackupTargets.defaultTarget(settings);
     if (location.isEmpty()) {
       throw new StartException(
-          "name the backup target with --to or --from, or set backup.target or backup.archive");
+          "name the backup target with --to or --from, or give --data a cluster that sets"
+              + " backup.target or backup.archive");
     }
     try (ObjectStore store = BackupTargets.open(location, settings)) {
       action.run(new Repository(store));
