@@ -13,6 +13,7 @@ import io.polarj.engine.api.Table;
 import io.polarj.engine.api.Transaction;
 import io.polarj.engine.error.EngineException;
 import io.polarj.engine.instance.PrimaryEngine;
+import io.polarj.engine.page.PageLayout;
 import io.polarj.replication.Cluster.Replica;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -375,6 +377,36 @@ class ReplicationTest {
       cluster.skipLeases();
       assertThat(cluster.replication().replicas()).hasSize(1);
       cluster.skipTimeDuring(() -> cluster.primary().createSchema("other"));
+      assertThat(cluster.replication().replicas()).isEmpty();
+    }
+  }
+
+  @Test
+  void expiredReplicaIsEvictedOnceLittleRedoFillsThePoolWithChangedPages() throws Exception {
+    try (Cluster cluster = new Cluster(directory, SETTINGS)) {
+      PrimaryEngine primary = cluster.primary();
+      int rowsPerPage = 16;
+      int rows = 2 * rowsPerPage * primary.kernel().pool().frameCount();
+      String text = "x".repeat(PageLayout.PAGE_BYTES / rowsPerPage);
+      Accounts.create(primary, 0, 0);
+      Accounts.run(
+          primary,
+          t -> LongStream.range(0, rows).forEach(id -> Accounts.insert(primary, t, id, 0L, text)));
+      primary.kernel().flushAndCheckpoint();
+      await().atMost(1, MINUTES).until(() -> !primary.bounds().statementsAwaitFlushing());
+      Replica dead = cluster.replica();
+      cluster.catchUp(dead);
+      dead.kill();
+      cluster.forget(dead);
+      cluster.skipLeases();
+      assertThat(cluster.replication().replicas()).hasSize(1);
+      Accounts.run(
+          primary,
+          t -> {
+            for (long id = 0; id < rows; id += rowsPerPage) {
+              Accounts.add(primary, t, id, 1);
+            }
+          });
       assertThat(cluster.replication().replicas()).isEmpty();
     }
   }

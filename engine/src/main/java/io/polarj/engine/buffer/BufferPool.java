@@ -72,6 +72,9 @@ public final class BufferPool implements AutoCloseable {
 
   private static final long EXHAUSTED_NANOS = 30_000_000_000L;
 
+  /** A thread that lacks a frame begins a new wait several times in this interval. */
+  private static final long RECENT_WAIT_NANOS = 500_000_000L;
+
   private final IoArena arena = new IoArena();
   private final FrameSlots frames = new FrameSlots(arena);
   private final PageTable table = new PageTable();
@@ -86,6 +89,7 @@ public final class BufferPool implements AutoCloseable {
   private final ReadAhead readAhead;
   private final LongAdder requests = new LongAdder();
   private final LongAdder frameWaits = new LongAdder();
+  private volatile long lastFrameWaitNanos = System.nanoTime() - RECENT_WAIT_NANOS;
   private volatile EvictionCleaner cleaner;
   private volatile Consumer<Frame> evictionListener = _ -> {};
   private final Object resizing = new Object();
@@ -558,6 +562,11 @@ public final class BufferPool implements AutoCloseable {
     return created;
   }
 
+  /** Whether a thread has just had to wait for changed pages to be written, to get a frame. */
+  public boolean lacksFrames() {
+    return System.nanoTime() - lastFrameWaitNanos < RECENT_WAIT_NANOS;
+  }
+
   private int freeFrames() {
     return freeCount.get() + frames.vacant();
   }
@@ -572,6 +581,7 @@ public final class BufferPool implements AutoCloseable {
     Frame frame = takeFrame(Lru.QUICK_SCAN);
     for (Round round = Round.CLEANED; frame == null && round != Round.FRUITLESS; ) {
       frameWaits.increment();
+      lastFrameWaitNanos = System.nanoTime();
       round = cleaning.awaitRound();
       // While pages cannot be written, reads must use any clean frame.
       frame = takeFrame(round == Round.CLEANED ? Lru.QUICK_SCAN : frames.existing());

@@ -33,6 +33,11 @@ public final class EngineBounds {
     return components.kernel.throttle().awaitsCheckpoint();
   }
 
+  /** Whether statements wait for page writes, which the flush bound may be holding. */
+  public boolean statementsAwaitFlushing() {
+    return writersAwaitCheckpoint() || components.kernel.pool().lacksFrames();
+  }
+
   /** Sets an LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */
   public void purgeHorizon(LongSupplier bound) {
     components.purge.remoteBound(bound);

@@ -342,7 +342,7 @@ public final class Announcer {
 
   /**
    * How long an expired lease stays without an eviction. A replica that is only overloaded keeps
-   * its readers and its cache, unless it delays DDL or much flushing.
+   * its readers and its cache, unless it delays a statement or much flushing.
    */
   private long patienceNanos(Session session) {
     boolean delays =
