@@ -393,7 +393,7 @@ class ReplicationTest {
           primary,
           t -> LongStream.range(0, rows).forEach(id -> Accounts.insert(primary, t, id, 0L, text)));
       primary.kernel().flushAndCheckpoint();
-      await().atMost(1, MINUTES).until(() -> !primary.bounds().statementsAwaitFlushing());
+      await().atMost(1, MINUTES).until(() -> !primary.bounds().statementsAwaitFrames());
       Replica dead = cluster.replica();
       cluster.catchUp(dead);
       dead.kill();

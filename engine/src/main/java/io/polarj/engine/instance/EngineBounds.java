@@ -33,9 +33,9 @@ public final class EngineBounds {
     return components.kernel.throttle().awaitsCheckpoint();
   }
 
-  /** Whether statements wait for page writes, which the flush bound may be holding. */
-  public boolean statementsAwaitFlushing() {
-    return writersAwaitCheckpoint() || components.kernel.pool().lacksFrames();
+  /** Whether statements wait for frames, whose pages the flush bound may be holding. */
+  public boolean statementsAwaitFrames() {
+    return components.kernel.pool().lacksFrames();
   }
 
   /** Sets an LSN that purge never passes, whatever its wait limit; Long.MAX_VALUE for none. */

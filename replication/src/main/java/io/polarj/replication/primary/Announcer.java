@@ -346,7 +346,9 @@ public final class Announcer {
    */
   private long patienceNanos(Session session) {
     boolean delays =
-        log.awaitsReplicas() || log.durableLsn() - session.flushLsn() > MAX_PATIENT_LAG_BYTES;
+        log.awaitsReplicas()
+            || log.awaitsCheckpoint()
+            || log.durableLsn() - session.flushLsn() > MAX_PATIENT_LAG_BYTES;
     return delays || session.refusedRenewal ? 0 : PATIENT_LEASES * settings.leaseNanos();
   }
 

@@ -80,7 +80,7 @@ public final class PrimaryReplication implements AutoCloseable {
 
     @Override
     public boolean awaitsReplicas() {
-      return awaited.getAsBoolean() || engineBounds.statementsAwaitFlushing();
+      return awaited.getAsBoolean() || engineBounds.statementsAwaitFrames();
     }
 
     @Override

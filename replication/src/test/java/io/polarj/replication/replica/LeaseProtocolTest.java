@@ -118,6 +118,14 @@ class LeaseProtocolTest {
   }
 
   @Test
+  void expiredReplicaIsEvictedOnceWritersAwaitACheckpoint() {
+    SimWorld world = withPausedReplica(10);
+    world.primary.checkpointIsTooOld = true;
+    world.run(LEASE / 4);
+    assertThat(world.primary.announcer.replicas()).isEmpty();
+  }
+
+  @Test
   void expiredReplicaIsEvictedOnceItDelaysMuchFlushing() {
     SimWorld world = withPausedReplica(10);
     world.primary.write(1 << 20);
