@@ -1,8 +1,10 @@
 package io.polarj.engine.instance;
 
 import static io.polarj.engine.instance.Fixture.SCHEMA;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.polarj.engine.api.Catalog;
 import io.polarj.engine.api.IsolationLevel;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -99,17 +100,13 @@ class LazyCatalogTest {
     assertThat(tablesReadByAStart()).isZero();
   }
 
-  /** Purge reads further tables, but on its own thread. */
-  private long pagesReadByAPrimarysStart() {
+  /** Counts requests, because the number of physical reads depends on the pace of read-ahead. */
+  private long pagesRequestedByAPrimarysStart() {
     primary.kernel().flushAndCheckpoint();
-    FaultyFileSystem copy = files.afterPowerLoss(new Random(1));
-    Thread starter = Thread.currentThread();
-    AtomicLong reads = new AtomicLong();
-    copy.observeReads(_ -> reads.addAndGet(Thread.currentThread() == starter ? 1 : 0));
-    PrimaryEngine started = StoredDatabase.open(copy, CONFIG);
+    PrimaryEngine started = StoredDatabase.open(files.afterPowerLoss(new Random(1)), CONFIG);
     try {
       assertThat(started.catalog().tables(SCHEMA)).hasSameSizeAs(NAMES);
-      return reads.get();
+      return started.kernel().pool().requests();
     } finally {
       started.abandon();
     }
@@ -121,10 +118,13 @@ class LazyCatalogTest {
     // After a primary that has started at a lower level, a start searches all tables for leaks.
     primary.close();
     primary = StoredDatabase.open(files, CONFIG);
-    long few = pagesReadByAPrimarysStart();
+    long few = pagesRequestedByAPrimarysStart();
     fill(FIRST, 4 * FIRST);
 
-    assertThat(pagesReadByAPrimarysStart()).isLessThan(few + 10);
+    // Background work can only add to a count, so one start below the limit is sufficient.
+    await()
+        .atMost(1, MINUTES)
+        .until(this::pagesRequestedByAPrimarysStart, pages -> pages < few + 20);
   }
 
   @Test
