@@ -24,6 +24,10 @@ final class FifteenReplicasTest {
   void allFollowWritesDdlASwitchoverAndACrash(@TempDir Path data) throws Exception {
     try (ProxiedCluster cluster = new ProxiedCluster(data, REPLICAS, true, "");
         SqlSession client = cluster.open("mariadb", "")) {
+      int processors = Math.max(2, Runtime.getRuntime().availableProcessors());
+      assertThat(cluster.startSteps())
+          .filteredOn(step -> step.startsWith("replica-"))
+          .hasSize(Math.ceilDiv(REPLICAS, processors));
       client.run("INSERT INTO t (v) VALUES ('a'), ('b'), ('c'), ('d')");
       changeAndCompare(cluster, client, 1);
 

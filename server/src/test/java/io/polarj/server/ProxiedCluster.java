@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -22,12 +23,13 @@ final class ProxiedCluster implements Cluster {
 
   private final Path data;
   private final int port = TestPorts.freeBase();
+  private final List<String> startSteps = new CopyOnWriteArrayList<>();
   private final Cluster cluster;
 
   ProxiedCluster(Path data, int readers, boolean processes, String settings) throws Exception {
     this.data = Files.createDirectories(data);
     Files.writeString(data.resolve(Settings.FILE), Tool.SMALL + settings);
-    cluster = new ClusterStart(data, readers, port, processes).run(_ -> {});
+    cluster = new ClusterStart(data, readers, port, processes).run(startSteps::add);
     try (SqlSession session =
         SqlSession.open("jdbc:mariadb://127.0.0.1:" + proxyPort() + "/?user=root")) {
       session.run(
@@ -38,6 +40,10 @@ final class ProxiedCluster implements Cluster {
 
   static ConditionFactory await() {
     return Awaitility.await().atMost(Duration.ofMinutes(2)).pollInSameThread();
+  }
+
+  List<String> startSteps() {
+    return startSteps;
   }
 
   int replicaPort(int number) {

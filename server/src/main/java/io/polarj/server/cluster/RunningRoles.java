@@ -31,7 +31,7 @@ final class RunningRoles implements AutoCloseable {
 
   /**
    * Starts the roles concurrently, since each mostly waits, and returns once all serve. If one
-   * fails, the others keep running until they are stopped.
+   * fails, the others keep running, and a repeated call does not start them again.
    *
    * @param onExit gets the name and pid of each process that exits unexpectedly
    */
@@ -39,9 +39,7 @@ final class RunningRoles implements AutoCloseable {
     Map<String, Future<Role>> starts = new LinkedHashMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (RoleSpec spec : specs) {
-        starts.put(
-            spec.name(),
-            threads.submit(() -> launcher.launch(spec, pid -> onExit.accept(spec.name(), pid))));
+        starts.put(spec.name(), threads.submit(() -> launchIfMissing(spec, onExit)));
       }
     }
     starts.forEach((name, start) -> {
@@ -56,6 +54,13 @@ final class RunningRoles implements AutoCloseable {
       }
     }
     return starts.values().stream().map(Future::resultNow).toList();
+  }
+
+  private Role launchIfMissing(RoleSpec spec, ObjLongConsumer<String> onExit) {
+    Role running = get(spec.name());
+    return running != null
+        ? running
+        : launcher.launch(spec, pid -> onExit.accept(spec.name(), pid));
   }
 
   /**
@@ -74,6 +79,10 @@ final class RunningRoles implements AutoCloseable {
 
   synchronized List<String> names() {
     return List.copyOf(roles.keySet());
+  }
+
+  private synchronized Role get(String name) {
+    return roles.get(name);
   }
 
   private synchronized Role remove(String name) {

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Supervisor implements Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+  /** A starting node uses a whole processor. With much less, its first requests would time out. */
+  private static final int CONCURRENT_STARTS =
+      Math.max(2, Runtime.getRuntime().availableProcessors());
 
   private final HostPlan plan;
   private final ClusterIdentity cluster;
@@ -114,7 +119,7 @@ final class Supervisor implements Cluster {
     nodes.follow(ports.primary(), ports.readOnlyPrimary(), this::viewChanged);
     List<RoleSpec.Node> all = plan.nodes().stream().filter(node -> !isRemoving(node)).toList();
     startNodes(all.stream().limit(1).toList());
-    startNodes(all.stream().skip(1).toList());
+    all.stream().skip(1).gather(Gatherers.windowFixed(CONCURRENT_STARTS)).forEach(this::startNodes);
   }
 
   /** An operator can remove a node while its host is down. */
