@@ -233,6 +233,17 @@ class ArchitectureTest {
   }
 
   @Test
+  void nettyEventLoopsCloseTheirChannelsAtShutdown() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("IoLoops")
+        .should()
+        .dependOnClassesThat()
+        .haveSimpleName("MultiThreadIoEventLoopGroup")
+        .check(CLASSES);
+  }
+
+  @Test
   void kernelsAreUsedOnlyInTheEngine() {
     noClasses()
         .that()

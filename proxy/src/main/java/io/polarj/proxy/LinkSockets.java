@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -17,6 +16,7 @@ import io.netty.util.concurrent.ImmediateExecutor;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.DeadPeerWatch;
 import io.polarj.platform.net.HostNames;
+import io.polarj.platform.net.IoLoops;
 import io.polarj.platform.net.Listeners;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.sql.protocol.link.LinkCodec;
@@ -86,7 +86,7 @@ public final class LinkSockets {
   public Runnable listen(Address replicationAddress, String bindHost, LinkServer server)
       throws IOException {
     EventLoopGroup group =
-        new MultiThreadIoEventLoopGroup(
+        new IoLoops(
             1, new DefaultThreadFactory("link-acceptor", true), EpollIoHandler.newFactory());
     Runnable stop = () -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     Channel listener =

@@ -6,12 +6,12 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.clock.SystemClock;
 import io.polarj.platform.loop.PeriodicTask;
+import io.polarj.platform.net.IoLoops;
 import io.polarj.platform.net.Listeners;
 import io.polarj.platform.spill.SpillSpace;
 import io.polarj.polarctrl.topology.TopologyMessage.TopologyView;
@@ -94,8 +94,7 @@ public final class ProxyServer implements AutoCloseable {
             spillSpace);
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
     group =
-        new MultiThreadIoEventLoopGroup(
-            loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
+        new IoLoops(loops, new DefaultThreadFactory("proxy", true), EpollIoHandler.newFactory());
     listener =
         Listeners.EPOLL.open(
             "the proxy's port",

@@ -10,7 +10,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -92,8 +91,7 @@ public final class TcpNetwork implements Network {
   }
 
   private static EventLoopGroup nioThread() {
-    return new MultiThreadIoEventLoopGroup(
-        1, new DefaultThreadFactory("tcp", true), NioIoHandler.newFactory());
+    return new IoLoops(1, new DefaultThreadFactory("tcp", true), NioIoHandler.newFactory());
   }
 
   @Override

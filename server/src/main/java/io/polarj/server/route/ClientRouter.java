@@ -9,12 +9,12 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.ConnectionFailures;
+import io.polarj.platform.net.IoLoops;
 import io.polarj.platform.net.Listeners;
 import io.polarj.server.config.StartException;
 import io.polarj.sql.error.SqlError;
@@ -87,7 +87,7 @@ public final class ClientRouter implements AutoCloseable {
   }
 
   public static EventLoopGroup newLoops(int threads) {
-    return new MultiThreadIoEventLoopGroup(
+    return new IoLoops(
         threads,
         new DefaultThreadFactory("client-router", true),
         Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());

@@ -7,13 +7,13 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.DomainSocketReadMode;
 import io.netty.channel.unix.FileDescriptor;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.platform.net.IoLoops;
 import io.polarj.platform.net.Listeners;
 import io.polarj.server.config.ClusterIdentity;
 import io.polarj.server.config.StartException;
@@ -26,8 +26,7 @@ public final class DescriptorReceiver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DescriptorReceiver.class);
 
   private final EventLoopGroup loop =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("client-handoff", true), EpollIoHandler.newFactory());
+      new IoLoops(1, new DefaultThreadFactory("client-handoff", true), EpollIoHandler.newFactory());
 
   public DescriptorReceiver(ClusterIdentity cluster, String name, ClientAcceptor node) {
     for (Endpoint endpoint : Endpoint.values()) {

@@ -8,7 +8,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.handler.codec.FixedLengthFrameDecoder;
@@ -17,6 +16,7 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.polarj.platform.net.Address;
 import io.polarj.platform.net.DeadPeerWatch;
+import io.polarj.platform.net.IoLoops;
 import io.polarj.platform.net.Listeners;
 import io.polarj.platform.net.tls.MutualTls;
 import io.polarj.server.config.StartException;
@@ -35,8 +35,7 @@ public final class RelayListener implements AutoCloseable {
   private static final int HEADER_TIMEOUT_SECONDS = 10;
 
   private final EventLoopGroup loop =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("client-relay", true), EpollIoHandler.newFactory());
+      new IoLoops(1, new DefaultThreadFactory("client-relay", true), EpollIoHandler.newFactory());
   private final ClientAcceptor node;
 
   public RelayListener(Address address, MutualTls tls, ClientAcceptor node) {

@@ -2,12 +2,14 @@ package io.polarj.sql.protocol;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.polarj.platform.net.IoLoops;
 import io.polarj.platform.net.Listeners;
 import io.polarj.sql.protocol.loop.ConnectionThreads;
 import io.polarj.sql.session.move.DrainPhase;
@@ -56,9 +58,11 @@ public final class MySqlServer implements AutoCloseable {
 
   private final ServerContext context;
   private final boolean epoll = Epoll.isAvailable();
-  private final MultiThreadIoEventLoopGroup acceptLoop =
-      new MultiThreadIoEventLoopGroup(
-          1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+  private final EventLoopGroup acceptLoop =
+      new IoLoops(
+          1,
+          new DefaultThreadFactory("client-acceptor"),
+          epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   private final List<Channel> listening = new ArrayList<>();
   private final Map<ServedConnection, End> connections = new ConcurrentHashMap<>();
   private volatile boolean closing;

@@ -3,11 +3,11 @@ package io.polarj.sql.protocol.loop;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoRegistration;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandle;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+import io.polarj.platform.net.IoLoops;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -27,7 +27,7 @@ final class IdleWatch implements MovableLoop.Host, ResumeQueue.Waiter {
   private static final int PROCESSORS_PER_THREAD = 8;
 
   private static final IoEventLoopGroup THREADS =
-      new MultiThreadIoEventLoopGroup(
+      new IoLoops(
           Math.ceilDiv(Runtime.getRuntime().availableProcessors(), PROCESSORS_PER_THREAD),
           new DefaultThreadFactory("idle-connections", true),
           EpollIoHandler.newFactory());
