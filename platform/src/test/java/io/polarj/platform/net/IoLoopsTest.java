@@ -28,7 +28,9 @@ final class IoLoopsTest {
     loops.register(listener).sync();
     listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).sync();
 
-    var _ = loops.submit(() -> loops.shutdownGracefully(0, 1, SECONDS));
+    loops.execute(() -> {
+      var _ = loops.shutdownGracefully(0, 1, SECONDS);
+    });
 
     assertThat(loops.awaitTermination(1, MINUTES)).isTrue();
     assertThat(listener.isOpen()).isFalse();
